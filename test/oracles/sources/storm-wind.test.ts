@@ -41,6 +41,14 @@ const IBTRACS = [
 ]
 
 describe('the reader storms of variables 4.0.0', () => {
+  it('reads a file once for all sites, and again if its bytes or its columns change', () => {
+    const bytes = bytesOf('storm,time,lat,lon,wind (kn),gust (kn)', 'Ada,2024-07-01 00:00,15,-60,80,90')
+    const read = (options: object) => readStorms(bytes, { value: 'wind (kn)', ...options }).tracks
+    expect(read({ points: '15 -60' })).to.equal(read({ points: '16 -61' }))
+    bytes[bytes.length - 6] = '7'.charCodeAt(0)
+    expect([read({}), read({ value: 'gust (kn)' })].map(([track]) => track?.fixes[0]?.wind)).to.deep.equal([70, 90])
+  })
+
   it('gives one storm the same wind in a table, HURDAT2, a b-deck and IBTrACS', () => {
     const files = [TABLE, HURDAT2, B_DECK, IBTRACS].map(lines => bytesOf(...lines))
     // A degree of longitude at 15° has 107.406 km, so the centre is in the circle from a quarter of the way to three quarters.

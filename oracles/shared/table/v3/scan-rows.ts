@@ -70,6 +70,8 @@ class RowScanner {
   readonly #separator: number
   /** The step of the first cell, if the whole date comes before it; else -1. */
   readonly #firstCell: number
+  /** For each cell from that one on: its token, and the offsets of the bytes that follow it in the first row. */
+  readonly #cells: Int32Array
   readonly #months = new Map<number, number>()
   readonly #byText = new Map<string, number>()
   /** A slot has both halves of its key, and its entry plus 1. */
@@ -87,8 +89,8 @@ class RowScanner {
   #dayFrom = 0
   #dayTo = 0
   #cellFrom = 0
-  /** For each four bytes before that cell, the bits that are not of the day. */
-  readonly #masks = new Int32Array(MAX_ROW_BYTES / 4 + 1)
+  /** For each four bytes before that cell: the bytes, and then the bits that are not of the day. */
+  readonly #start: Int32Array
 
   constructor(rows: Uint8Array, { steps, separator, kind }: RowForm) {
     const shortest = steps.reduce((sum, { from, to, minDigits }) => sum + to - from + minDigits, 0)
@@ -102,7 +104,12 @@ class RowScanner {
     this.#steps = steps
     this.#separator = separator
     this.#firstCell = kind === 'day' && steps.slice(firstCell, -1).every(isCell) ? firstCell : -1
+    this.#cells = new Int32Array(
+      steps.slice(firstCell + 1).flatMap(({ from, to }, n) => [steps[firstCell + n]?.token ?? END, from, to]),
+    )
     this.#offsets = new Int32Array(2 * steps.length)
+    // Until its first cell, a row is longer than the first one only by digits of its date.
+    this.#start = new Int32Array((steps.at(-1)?.to ?? 0) + 2 * steps.length + 2)
   }
 
   /** Reads a row step by step. False if it has another form. */
@@ -140,32 +147,83 @@ class RowScanner {
   /** Reads the rows that differ from the last one only in the digits of the day, up to their first cell. False if one has another form. */
   readRestOfMonth(): boolean {
     if (this.#firstCell < 0) return true
-    const [rows, view, steps, masks] = [this.#rows, this.#view, this.#steps, this.#masks]
-    const [model, dayFrom, dayTo, cellFrom] = [this.#model, this.#dayFrom, this.#dayTo, this.#cellFrom]
-    const words = (cellFrom + 3) >> 2
-    masks.fill(0, 0, words)
-    for (let n = 0; n < cellFrom; n++)
-      if (n < dayFrom || n >= dayTo) masks[n >> 2] = (masks[n >> 2] ?? 0) | (0xff << (8 * (n & 3)))
+    const [rows, view, start] = [this.#rows, this.#view, this.#start]
+    const [dayFrom, dayTo, cellFrom] = [this.#dayFrom, this.#dayTo, this.#cellFrom]
+    const length = this.#noteStart()
     const last = this.dates[this.count - 1] ?? 0
     const yearAndMonth = last - (last % MONTH)
-    for (let start = this.at; start + 4 * words <= rows.length; start = this.at) {
+    for (let row = this.at; row + 2 * length <= rows.length; row = this.at) {
       let differences = 0
-      for (let n = 0; n < words; n++)
-        differences |= (view.getInt32(start + 4 * n, true) ^ view.getInt32(model + 4 * n, true)) & (masks[n] ?? 0)
-      const tens = dayTo - dayFrom === 2 ? (rows[start + dayFrom] ?? LF) : ZERO
-      const ones = rows[start + dayTo - 1] ?? LF
+      for (let n = 0; n < length; n += 2)
+        differences |= (view.getInt32(row + 2 * n, true) ^ (start[n] ?? 0)) & (start[n + 1] ?? 0)
+      const tens = dayTo - dayFrom === 2 ? (rows[row + dayFrom] ?? LF) : ZERO
+      const ones = rows[row + dayTo - 1] ?? LF
       if (differences !== 0 || !isDigit(tens) || !isDigit(ones)) break
-      let at = start + cellFrom
-      for (let n = this.#firstCell; n < steps.length - 1; n++) {
-        at = this.#readCell(at, steps[n]?.token === READ_CELL, false)
-        const next = steps[n + 1]
-        if (at < 0 || next === undefined) return false
-        at = this.#skipLiteral(next, at)
-        if (at < 0) return false
-      }
-      if (!this.#endRow(at, yearAndMonth + 10 * (tens - ZERO) + ones - ZERO)) return false
+      const date = yearAndMonth + 10 * (tens - ZERO) + ones - ZERO
+      if (!this.#readKnownCells(row + cellFrom, date) && !this.#readCells(row + cellFrom, date)) return false
     }
     return true
+  }
+
+  /** Fills `start` from the row that `readRow` has read last. @returns how many of its numbers count */
+  #noteStart(): number {
+    const start = this.#start
+    const length = 2 * ((this.#cellFrom + 3) >> 2)
+    start.fill(0, 0, length)
+    for (let n = 0; n < this.#cellFrom; n++) {
+      if (n >= this.#dayFrom && n < this.#dayTo) continue
+      const word = 2 * (n >> 2)
+      start[word] = (start[word] ?? 0) | ((this.#rows[this.#model + n] ?? 0) << (8 * (n & 3)))
+      start[word + 1] = (start[word + 1] ?? 0) | (0xff << (8 * (n & 3)))
+    }
+    return length
+  }
+
+  /** Reads the rest of a row from its first cell on. False if it has another form. */
+  #readCells(start: number, date: number): boolean {
+    const steps = this.#steps
+    let at = start
+    for (let n = this.#firstCell; n < steps.length - 1; n++) {
+      at = this.#readCell(at, steps[n]?.token === READ_CELL, false)
+      const next = steps[n + 1]
+      if (at < 0 || next === undefined) return false
+      at = this.#skipLiteral(next, at)
+      if (at < 0) return false
+    }
+    return this.#endRow(at, date)
+  }
+
+  /** The same for most rows, with the key in local variables, which is quicker. False, with nothing noted, if a cell has a quote or a blank, or if the entry is new. */
+  #readKnownCells(start: number, date: number): boolean {
+    const rows = this.#rows
+    const cells = this.#cells
+    const separator = this.#separator
+    let at = start
+    let low = 0
+    let high = 0
+    let keyBytes = 0
+    let highBits = 0
+    for (let n = 0; n < cells.length; n += 3) {
+      const isRead = cells[n] === READ_CELL
+      let byte = rows[at] ?? LF
+      for (; byte > HASH && byte !== separator; byte = rows[++at] ?? LF) {
+        highBits |= byte
+        if (!isRead) continue
+        high = (high << 8) | (low >>> 24)
+        low = (low << 8) | byte
+        keyBytes++
+      }
+      if (isRead) {
+        high = (high << 8) | (low >>> 24)
+        low = (low << 8) | LF
+        keyBytes++
+      }
+      for (let same = cells[n + 1] ?? 0; same < (cells[n + 2] ?? 0); same++) if (rows[at++] !== rows[same]) return false
+    }
+    const entry = (this.#slots[findSlot(this.#slots, low, high) + 2] ?? 0) - 1
+    if (entry < 0 || keyBytes > KEY_BYTES) return false
+    this.highBits |= highBits
+    return this.#addRow(at, date, entry)
   }
 
   /** @returns where the step's token begins, or -1 if other bytes stand before it than in the first row */
@@ -220,29 +278,25 @@ class RowScanner {
     return month
   }
 
-  /** Notes the row from `at` to `end`. False if it is too long. */
+  /** Notes the row from `at` to `end`, whose cells `readCell` has read. False if it is too long. */
   #endRow(end: number, date: number): boolean {
-    const slots = this.#slots
-    const low = this.#low
-    const high = this.#high
-    let slot = -1
-    let entry = -1
-    if (this.#keyBytes <= KEY_BYTES) {
-      slot = 3 * (((low ^ (high << 4) ^ (high >>> 4)) & 0x7fff_ffff) % SLOTS)
-      while (slots[slot] !== 0 && (slots[slot] !== low || slots[slot + 1] !== high)) slot = (slot + 3) % slots.length
-      entry = (slots[slot + 2] ?? 0) - 1
-    }
-    if (entry < 0) entry = this.#findByText(slot, end)
+    const slot = this.#keyBytes <= KEY_BYTES ? findSlot(this.#slots, this.#low, this.#high) : -1
+    const known = slot < 0 ? -1 : (this.#slots[slot + 2] ?? 0) - 1
+    const entry = known < 0 ? this.#findByText(slot, end) : known
+    this.#low = 0
+    this.#high = 0
+    this.#keyBytes = 0
+    this.#offsetCount = 0
+    return this.#addRow(end, date, entry)
+  }
+
+  #addRow(end: number, date: number, entry: number): boolean {
     const found = this.entries[entry]
     if (found === undefined || end - this.at > MAX_ROW_BYTES) return false
     found.count++
     this.dates[this.count] = date
     this.entryOf[this.count++] = entry
     this.at = end
-    this.#low = 0
-    this.#high = 0
-    this.#keyBytes = 0
-    this.#offsetCount = 0
     return true
   }
 
@@ -263,6 +317,13 @@ class RowScanner {
     }
     return entries.push({ text, count: 0, row: this.count, from: this.at, to: end }) - 1
   }
+}
+
+/** The slot that has a key, or else the free one for it. */
+function findSlot(slots: Int32Array, low: number, high: number): number {
+  let slot = 3 * (((low ^ (high << 4) ^ (high >>> 4)) & 0x7fff_ffff) % SLOTS)
+  while (slots[slot] !== 0 && (slots[slot] !== low || slots[slot + 1] !== high)) slot = (slot + 3) % (3 * SLOTS)
+  return slot
 }
 
 const isDigit = (byte: number): boolean => (byte - ZERO) >>> 0 < 10

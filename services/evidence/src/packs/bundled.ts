@@ -98,7 +98,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/csv/v5/parse.ts'),
   '0x4b850a2785bb0ad99b4b52fd9be9f769d134d1b0a272da2a735b04b9c80fbc73': () =>
     import('../../../../oracles/sources/csv/v6/parse.ts'),
-  '0x5b6ae4b1fe15270f4c955fef94cda63e8985b41d8cd2b4557bfcad489358b2ef': () =>
+  '0xf854be6c3fe1aa386f5e6c8f74439511f2fa981ea664b4028e4e31f378f8ce32': () =>
     import('../../../../oracles/sources/csv/v7/parse.ts'),
   '0x156dda36ee4f465e3f2a78c12a2191b6d7078344957552944ffd73b6be0b3653': () =>
     import('../../../../oracles/sources/ghcn-daily/parse.ts'),
@@ -166,7 +166,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/variables/v3/parse.ts'),
   '0x077dc73e42bad90af57c5de6c45b0006c7477bcdbdfadd9f5082954296cca79b': () =>
     import('../../../../oracles/sources/variables/v4/parse.ts'),
-  '0xa1884289e2878634cc5fbe0a90a7743536b14b6dd83623a844e815f48dc4777a': () =>
+  '0x655b3d82fd09ae512ef2ed42986f3aed7f56d20023ecea813d078067834b9824': () =>
     import('../../../../oracles/sources/variables/v5/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),

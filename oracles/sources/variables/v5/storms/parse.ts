@@ -39,16 +39,25 @@ export function parseStorms(bytes: Uint8Array, options: Params): ReadDataset {
   }
 }
 
+/** All members of a pool read one file. Its tracks are freed with its bytes, and serve only while those have the same text. */
+const keptFiles = new WeakMap<Uint8Array, { text: string; settings: string; file: TrackFile }>()
+
 /** Reads all tracks of a file in any of the formats, and the time for which it is complete. @param options of the reader `storms`. @throws Refusal */
 export function readStorms(bytes: Uint8Array, options: Params = {}): TrackFile & { coverage: Coverage } {
   const read = readParams(options, Object.keys(options))
   const { table, stated } = readCompleteness(bytes, options)
   const text = tableText(table)
-  const file = isHurdat2(text)
-    ? readHurdat2(text)
-    : isBDeck(text)
-      ? readBDeck(text)
-      : readTable(table, read.text('value', ''), read.text('sourceUnit', read.text('unit', '')))
+  const settings = JSON.stringify([options['value'], options['sourceUnit'], options['unit']])
+  const known = keptFiles.get(bytes)
+  const file =
+    known?.text === text && known.settings === settings
+      ? known.file
+      : isHurdat2(text)
+        ? readHurdat2(text)
+        : isBDeck(text)
+          ? readBDeck(text)
+          : readTable(table, read.text('value', ''), read.text('sourceUnit', read.text('unit', '')))
+  keptFiles.set(bytes, { text, settings, file })
   const [from = null, to = null] = ['from', 'to'].map(name => {
     const date = read.text(name, '')
     if (date === '' || parseDay(date) !== null) return parseDay(date)
