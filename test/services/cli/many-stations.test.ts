@@ -206,6 +206,30 @@ describe('tables of many stations', () => {
     expect(await single(`${rows('A')}B,2001-01-01,1,\n`)).to.equal('several')
   })
 
+  it('are not read as a whole if the first station is long', async () => {
+    const file = path.join(folder, 'long.csv')
+    const rows = (station: string) => days.map(day => `${station},${day},2,${'x'.repeat(3_000)}\n`).join('')
+    writeFileSync(
+      file,
+      `station,date,rain,remark\n${names
+        .slice(0, 8)
+        .map((_, n) => rows(`S${n}`))
+        .join('')}`,
+    )
+    const study = await readStudy(file, [], options)
+    const lengths: number[] = []
+    const watch = source => ({
+      ...source,
+      async load() {
+        const parser = await source.load()
+        return { ...parser, parse: (bytes, ...rest) => lengths.push(bytes.length) && parser.parse(bytes, ...rest) }
+      },
+    })
+    const catalogue = { ...study.catalogue, source: (...named) => watch(study.catalogue.source(...named)) }
+    expect(await backtestSinglePlace({ ...study, catalogue })).to.equal(null)
+    expect(Math.max(...lengths)).to.be.within(1, study.bytes.length / 3)
+  })
+
   it('can come in a file for each year, also if they are too large to be read at once', async () => {
     const files = [2001, 2002].map(year => path.join(folder, `of-${year}.csv`)) as [string, string]
     for (const [n, file] of files.entries())

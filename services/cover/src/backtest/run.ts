@@ -1,6 +1,7 @@
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
+import { firstLines } from '../../../../oracles/shared/table/v3/scan-table.ts'
 import { narrowGrid, withGrid } from '../design/grid.ts'
 import { designAt, requireOwnEvents } from '../design/place-design.ts'
 import { placeKey } from '../pricing/place.ts'
@@ -9,8 +10,14 @@ import { priceSharedLimit } from '../pricing/shared.ts'
 import { withCertainPayouts } from '../sheet/certain-payouts.ts'
 import { backtestHistory } from './backtest-history.ts'
 import { orThirdRelease, UNKNOWN_UNIT, withNewestReaders } from './earlier-code.ts'
-import { findSetting, hasOwnPlaceName, hasSeveralStations, stationTables } from './history/station-tables.ts'
-import { type StationTable, tableBytes } from './history/stations.ts'
+import {
+  findSetting,
+  hasOwnPlaceName,
+  hasSeveralStations,
+  namedColumns,
+  stationTables,
+} from './history/station-tables.ts'
+import { type StationTable, stationsAre, tableBytes } from './history/stations.ts'
 import { type Losses, lossesAt } from './losses.ts'
 import type { Place, Report } from './report.ts'
 import type { OnPlace, PlaceInput, Study } from './study.ts'
@@ -88,16 +95,33 @@ async function backtestOneHistory(study: Study): Promise<Report | null> {
 }
 
 const START_BYTES = 262_144
+const HEAD_LINES = 100
 const LF = 0x0a
 
 /** An adapter reads all of a table before it says so, which takes gigabytes for 50 MB with a column for each station. */
 async function beginsWithSeveralStations(study: Study): Promise<boolean> {
   const { bytes } = study
   if (bytes.length < 8 * START_BYTES || isZip(bytes)) return false
-  const start = { ...study, bytes: bytes.subarray(0, bytes.lastIndexOf(LF, START_BYTES) + 1) }
+  const length = Math.max(START_BYTES, await measureTwoStations(study))
+  const start = { ...study, bytes: bytes.subarray(0, bytes.lastIndexOf(LF, length) + 1) }
   const error = await backtestHistory(start).catch(cause => cause)
   // any other problem shows again with the whole table, unless the cut has caused it
   return hasSeveralStations(error, start).catch(() => false)
+}
+
+/** The bytes that hold the first two stations of a table in order of station, since one alone can fill `START_BYTES`. 0 if it has fewer than four. */
+async function measureTwoStations(study: Study): Promise<number> {
+  const { bytes, design } = study
+  const head = new TextDecoder().decode(firstLines(bytes.subarray(0, START_BYTES), HEAD_LINES))
+  if (findSetting(design, 'station') !== null || design.gauges) return 0
+  try {
+    const tables =
+      stationsAre(head, namedColumns(design)) === 'column' ? [...(await stationTables(study)).values()] : []
+    return tables.length < 4 ? 0 : tables.slice(0, 2).reduce((sum, table) => sum + tableBytes(table).length, 0)
+  } catch (error) {
+    if (error instanceof NexusError) return 0 // reading the whole table says it again
+    throw error
+  }
 }
 
 /** An option of the command line that changes nothing at any place was meant to do something. A design is also for the years to come. */
