@@ -59,8 +59,7 @@ export async function fetchPlace(
   const window = { from: startOf(source, from, to), to }
   const due = to - source.service.delayDays * SECONDS_PER_DAY
   const stopped: HistorySpan['stopped'] = []
-  /** Events can share a time, so it has a list of rows. */
-  const byTime = new Map<string, string[][]>()
+  const rows: { time: string; values: string[] }[] = []
   for (const [n, { variable }] of columns.entries()) {
     const choices = { ...ofPlace, ...(variable !== undefined && { variable }) }
     const dataset = await readNamed(source, choices, window, asking).catch(error => {
@@ -74,19 +73,18 @@ export async function fetchPlace(
     const openDays = Number(bindSource(source, choices).options['finalAfterDays'] ?? 0)
     const found = finalRows(dataset, window.from, hasStopped ? due - openDays * SECONDS_PER_DAY : -Infinity)
     if (found.length === 0) throw noData(source, name)
+    // Events can share a time, so it has a list of rows.
+    const free = Map.groupBy(rows, ({ time }) => time)
     for (const { time, value } of found) {
-      const rows = byTime.get(time)
-      const free = rows?.find(row => row[n] === undefined)
-      const row = free ?? new Array<string>(columns.length)
-      row[n] = value ?? ''
-      if (rows === undefined) byTime.set(time, [row])
-      else if (!free) rows.push(row)
+      const known = free.get(time)?.shift()
+      const row = known ?? { time, values: new Array<string>(columns.length) }
+      row.values[n] = value ?? ''
+      if (!known) rows.push(row)
     }
   }
-  const times = [...byTime.keys()].sort()
-  const lines: string[] = []
-  for (const time of times) for (const row of byTime.get(time) ?? []) lines.push(`${time},${row.join()}`)
-  return { rows: lines.join('\n'), first: times[0] ?? '', last: times.at(-1) ?? '', stopped }
+  rows.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
+  const lines = rows.map(({ time, values }) => `${time},${values.join()}`)
+  return { rows: lines.join('\n'), first: rows[0]?.time ?? '', last: rows.at(-1)?.time ?? '', stopped }
 }
 
 export const tableHeader = (places: readonly HistoryPlace[], columns: readonly HistoryColumn[]): string =>
