@@ -25,6 +25,9 @@ const withoutCode = report =>
 async function compareVersions(study, asked) {
   const [own, earlier] = await Promise.all([NEWER, EARLIER].map(one => backtestPlace(withSources(study, one), asked)))
   expect({ ...own, report: withoutCode(own.report) }).to.deep.equal({ ...earlier, report: withoutCode(earlier.report) })
+  const survey = await backtestPlace({ ...withSources(study, EARLIER), isForFigures: true }, asked)
+  const { example: _, ...figures } = earlier.report ?? {}
+  expect(survey).to.deep.equal({ ...earlier, report: earlier.report && figures })
   return own
 }
 
@@ -132,6 +135,11 @@ describe('a back-test on the columns of a history', () => {
       const study = await openDesign(cover, `date,rain (mm),level (m)\n${rows.join('')}`)
       const { dataset } = await measureHistory(withSources(study, NEWER))
       expect(columnsOf(dataset) ?? findVariableColumns(dataset)).to.not.equal(undefined)
+      // A certificate or a sale runs the very version that it names.
+      for (const isForFigures of [true, false]) {
+        const read = await measureHistory({ ...withSources(study, EARLIER), station: 'Say', isForFigures })
+        expect(Boolean(columnsOf(read.dataset) ?? findVariableColumns(read.dataset))).to.equal(isForFigures)
+      }
       const own = await backtestSinglePlace(withSources(study, NEWER))
       expect(own?.price).to.be.an('object')
       expect(withoutCode(own)).to.deep.equal(withoutCode(await backtestSinglePlace(withSources(study, EARLIER))))

@@ -1,5 +1,5 @@
 /** Back-tests with sealed code that is not the newest. */
-import type { Catalogue, CatalogueModel } from '@nexus/evidence/packs/catalogue'
+import type { Catalogue, CatalogueModel, CatalogueSource } from '@nexus/evidence/packs/catalogue'
 import { currentVersions, THIRD_RELEASE } from '@nexus/evidence/packs/versions'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Study } from './study.ts'
@@ -51,6 +51,20 @@ export function withNewestReaders(study: Study): Study {
   const sources = known.map(name => [name, (!study.isNew && OF_STORED[name]) || newest.sources?.[name]])
   const versions = design.versions ?? { ...newest, sources: Object.fromEntries(sources) }
   return { ...study, design: { ...design, versions } }
+}
+
+/** The version that scans a table, by the one before it. Both read and refuse every table alike, which a property test holds. */
+const SCANNERS: Readonly<Record<string, string>> = { 'csv 6.0.0': '7.0.0', 'variables 3.0.0': '4.0.0' }
+
+/** Whether a study is one station of many, of which only the figures are wanted. */
+export const isSurvey = ({ isForFigures, station }: Pick<Study, 'isForFigures' | 'station'>): boolean =>
+  isForFigures === true && station !== undefined
+
+/** The quickest version that reads a table as this one does. Certificates and sales must run the code that they name. */
+export function findScanner(catalogue: Catalogue, source: CatalogueSource): CatalogueSource {
+  const later = SCANNERS[`${source.adapter} ${source.version}`]
+  if (later === undefined) return source
+  return catalogue.sources().find(({ adapter, version }) => adapter === source.adapter && version === later) ?? source
 }
 
 export const UNKNOWN_UNIT = 'unknown-unit'

@@ -1,3 +1,5 @@
+import { smallest } from './smallest.ts'
+
 const DRAWS = 10_000
 /** Of each end: both together leave out 10 %. */
 const TAIL = 0.05
@@ -126,25 +128,4 @@ function amongSmallest(values: Float64Array, at: number): number {
     values[count++] = value
   }
   return smallest(count > at ? values.subarray(0, count) : values, at)
-}
-
-/** The value that sorted values would have there, in a fifth of the time (Hoare 1961). Changes their order. */
-function smallest(values: Float64Array, at: number): number {
-  let [low, high] = [0, values.length - 1]
-  while (low < high) {
-    const pivot = values[at] ?? 0
-    let left = low
-    let right = high
-    while (left <= right) {
-      while ((values[left] ?? 0) < pivot) left += 1
-      while ((values[right] ?? 0) > pivot) right -= 1
-      if (left > right) break
-      const moved = values[left] ?? 0
-      values[left++] = values[right] ?? 0
-      values[right--] = moved
-    }
-    if (right < at) low = left
-    if (left > at) high = right
-  }
-  return values[at] ?? 0
 }

@@ -5,7 +5,7 @@ import { designVersions } from '../design/versions.ts'
 import { readModelWeather } from '../pricing/model-weather.ts'
 import { measureSheet } from '../sheet/measure.ts'
 import { isSimpleModel } from '../sheet/simple-models.ts'
-import { codeWarnings, namesCode, skipsMissingDays } from './earlier-code.ts'
+import { codeWarnings, isSurvey, namesCode, skipsMissingDays } from './earlier-code.ts'
 import { withFallback } from './fallback.ts'
 import { refuseDatedMonths } from './history/dated-months.ts'
 import { fileName } from './history/file-name.ts'
@@ -50,6 +50,7 @@ export async function measureHistory(study: Study): Promise<Measured> {
     file,
     model: index.model,
     isOneOfMany: study.station !== undefined,
+    isSurvey: isSurvey(study),
   }
   const history = await cached(['history'], () => readHistory(input))
   await refuseUnreadCells(fileName(file), chooseRefusedCells(study), {

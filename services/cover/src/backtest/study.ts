@@ -35,6 +35,8 @@ export interface Study extends History {
   isNew?: boolean
   /** It only serves to suggest a payout. */
   isTrial?: boolean
+  /** No wording, certificate or sale follows, so many stations can do without what only these need. */
+  isForFigures?: boolean
   /** A certificate names its code, whatever the design says. */
   isCertified?: boolean
   /** Only to repeat a certificate that leaves out the season in which a table of events ends. */

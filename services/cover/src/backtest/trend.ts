@@ -1,3 +1,5 @@
+import { smallest } from './smallest.ts'
+
 export interface Trend {
   /** Change of the index in ten years, in its own unit: the median of the slopes between all pairs of years (Sen 1968). */
   perDecade: number
@@ -29,7 +31,6 @@ export function trendOf(points: readonly { year: number; value: number }[]): Tre
 }
 
 function median(values: Float64Array): number {
-  const sorted = values.sort()
-  const middle = sorted.length / 2
-  return ((sorted[Math.ceil(middle) - 1] ?? 0) + (sorted[Math.floor(middle)] ?? 0)) / 2
+  const middle = values.length / 2
+  return (smallest(values, Math.ceil(middle) - 1) + smallest(values, Math.floor(middle))) / 2
 }

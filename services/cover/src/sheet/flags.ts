@@ -37,6 +37,7 @@ export function warnOfUnreadFlags(bytes: Uint8Array, parts: Past['parts']): stri
   if (first === undefined) return []
   // The cut can fall within quotes.
   const head = new TextDecoder().decode(bytes.subarray(0, HEAD_BYTES)).replaceAll('"', '')
+  if (!FLAG_COLUMN.test(head)) return []
   const flags = (readTable(head)?.names ?? []).filter(name => FLAG_COLUMN.test(name))
   return listUnread(flags, plain).map(
     name =>

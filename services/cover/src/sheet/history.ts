@@ -5,6 +5,7 @@ import { VARIABLES, variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { isExactReader } from '@nexus/evidence/packs/reader-faults'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset } from '@nexus/kit/observation'
+import { findScanner } from '../backtest/earlier-code.ts'
 import { countDatedMonths } from '../backtest/history/dated-months.ts'
 import { checkRainUnit } from '../backtest/history/seasons.ts'
 import { blameOtherDigits, refuseUnreadCells } from '../backtest/history/unread-cells.ts'
@@ -41,7 +42,8 @@ export async function readVariable(
   async function readWith(reader: Reader) {
     const past = table.isLive ? reader : forArchive(reader, table.bytes)
     const { options } = variablesSource({ [name]: { ...past, dataset: 'history' } })
-    const asked = { source, options, inputs: [{ name: `${name}.txt`, bytes: table.bytes }] }
+    const code = table.isSurvey && reader.adapter === TABLE ? findScanner(catalogue, source) : source
+    const asked = { source: code, options, inputs: [{ name: `${name}.txt`, bytes: table.bytes }] }
     const { dataset, read } = await parseInputs(asked)
     return { dataset, understood: read.map(one => one.understood).join('; ') }
   }

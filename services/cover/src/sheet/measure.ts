@@ -8,6 +8,7 @@ import type { Rule } from '../../../../oracles/models/expression/rule.ts'
 import { traceSeason } from '../../../../oracles/models/expression/trace.ts'
 import { readDataOf } from '../../../../oracles/models/expression/versions.ts'
 import { type BacktestInput, backtest } from '../backtest/backtest.ts'
+import { isSurvey } from '../backtest/earlier-code.ts'
 import { pairYears } from '../backtest/fallback.ts'
 import { fileName } from '../backtest/history/file-name.ts'
 import { inspectData } from '../backtest/history/inspect.ts'
@@ -166,7 +167,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
       ...(past.hasTables && { tableHashes: past.tableHashes }),
       ...(sparseSource && { sparseSource }),
       ...(tracked && { storms: listPaidStorms(tracked) }),
-      example: workYear(cover, trace),
+      ...(!isSurvey(study) && { example: workYear(cover, trace) }),
     },
   }
 }

@@ -4,6 +4,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Coverage, Dataset, Observation } from '@nexus/kit/observation'
 import { plainName } from '@nexus/kit/tables/dialect'
+import { isSurvey } from '../backtest/earlier-code.ts'
 import { joinVariables } from '../backtest/history/rain-columns.ts'
 import { findSetting, stationTables } from '../backtest/history/station-tables.ts'
 import { type StationTable, tableBytes } from '../backtest/history/stations.ts'
@@ -40,7 +41,7 @@ export async function readPast(study: Study, catalogue: Catalogue, { variables }
   const station = study.station === undefined ? undefined : { name: study.station, column: study.stationColumn ?? null }
   const refusedCells = chooseRefusedCells(study)
   const { adapter: format, settings } = design
-  const table: Table = { file, bytes, format, settings, station, refusedCells }
+  const table: Table = { file, bytes, format, settings, station, refusedCells, isSurvey: isSurvey(study) }
   const gauges =
     design.gauges && findSetting(design, 'station') === null
       ? [...(await stationTables(study)).values()].filter(({ column }) => column !== null)
@@ -128,6 +129,7 @@ async function readFallback(study: Study, catalogue: Catalogue, variables: Sheet
     settings,
     station,
     refusedCells: chooseRefusedCells(study),
+    isSurvey: isSurvey(study),
   }
   const parts = []
   let lacking: unknown

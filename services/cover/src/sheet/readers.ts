@@ -23,6 +23,8 @@ export interface Table {
   station?: { name: string; column: string | null } | undefined
   /** It is watched, so one unclear row must not stop its reading. */
   isLive?: boolean
+  /** A later version may read it, if that gives the same. */
+  isSurvey?: boolean
   /** Left out, a few cells that cannot be read are gaps, as they are for operators. */
   refusedCells?: RefusedCells
 }

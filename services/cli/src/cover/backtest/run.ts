@@ -50,7 +50,7 @@ export async function backtest(input: BacktestInput): Promise<void> {
     const files = await writeOutputs({ file, folder, overwrite }, [...own(), ...more])
     return [...files, ...(await writeWorkbook(result))]
   }
-  const result = await runWithProgress(study, input)
+  const result = await runWithProgress({ ...study, isForFigures: folder === null }, input)
   if (result.kind === 'portfolio') {
     const { places } = result
     const portfolio = aggregatePortfolio(places, retain)
@@ -83,7 +83,7 @@ export async function price(input: PriceInput): Promise<void> {
   const { file, settings = [], add, json = false } = input
   const { design, ...history } = choosePrice(await askForStudy(file, settings, input, {}), input, true)
   const loadings = [...design.loadings, ...add.map(text => parseLoading(text, design.limit))]
-  const study = { ...history, design: { ...design, loadings } }
+  const study = { ...history, design: { ...design, loadings }, isForFigures: true }
   if (input.overwrite && input.workbook === undefined)
     throw inputError('usage', '--overwrite has no effect without --workbook: leave it out')
   const writeWorkbook = await prepareWorkbook(study, input)

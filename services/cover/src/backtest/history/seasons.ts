@@ -6,6 +6,7 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { adapterFor } from '@nexus/evidence/packs/source-of-file'
 import { inputError } from '@nexus/kit/errors'
 import type { Dataset, Observation, Params } from '@nexus/kit/observation'
+import { findScanner } from '../earlier-code.ts'
 import { type Season, type SeasonDays, seasonDays, seasonsWithin, seasonText, yearsAfter } from '../season.ts'
 import { columnTotals, type SeasonIndex, seasonTotals } from '../season-total.ts'
 import { indexByModel } from './by-model.ts'
@@ -27,6 +28,8 @@ export interface HistoryInput {
   settings: readonly string[]
   /** Time counts, since there are many such tables. */
   isOneOfMany?: boolean
+  /** A later version may read it, if that gives the same. */
+  isSurvey?: boolean
   /** It only serves to suggest a payout, so monthly totals with dates count as months, as a term sheet will read them. */
   isTrial?: boolean
 }
@@ -64,14 +67,15 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   )
   const span = spanOptions(source, settings)
   const options = source.normaliseOptions({ ...settings.options, ...span })
-  const { dataset, read } = await parseInputs({ source, options, inputs })
+  const reader = input.isSurvey ? findScanner(catalogue, source) : source
+  const { dataset, read } = await parseInputs({ source: reader, options, inputs })
   const line = read.map(one => one.understood).join('; ') || source.title
   const understood = source.adapter === 'series' ? completeUnderstood(line, dataset) : line
   checkRainUnit(dataset, understood, options)
   const isUnused = async (name: string): Promise<boolean> => {
     const { [name]: value, ...others } = options
     if (value === undefined) return false
-    const without = await parseInputs({ source, options: others, inputs }).catch(() => null)
+    const without = await parseInputs({ source: reader, options: others, inputs }).catch(() => null)
     return without !== null && haveSameObservations(without.dataset, dataset)
   }
   if (await isUnused('dates'))

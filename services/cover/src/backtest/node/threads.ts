@@ -18,6 +18,8 @@ const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 48 }
 const MIN_WORK_MS = 20_000
 /** The first places are slow, since their code is not compiled yet. */
 const WARM_UP_MS = 1_500
+/** Asking the system for the processor time after each place takes a hundredth of it. */
+const PLACES_PER_ESTIMATE = 4
 
 /** So many places wait for each thread, so that it never waits for the next. */
 const QUEUE = 8
@@ -73,7 +75,7 @@ export async function backtestInThreads(
   const began = process.cpuUsage()
   const leftMs = () =>
     (Math.max(0, process.cpuUsage(began).user / 1_000 - WARM_UP_MS) / Math.max(1, next)) * (tasks.length - next)
-  while (leftMs() < minWorkMs) {
+  while (next % PLACES_PER_ESTIMATE > 0 || leftMs() < minWorkMs) {
     const task = take()
     if (task === undefined) return places
     finish(task, await packedPlace(study, task.input))
