@@ -1,9 +1,10 @@
 import { fetchPack } from '@nexus/evidence/aep/open-pack'
+import { isIndexFeed } from '@nexus/evidence/indices/mark'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { callSignatures } from '@nexus/payout/reconstruct/call-signatures'
 import { committee } from '@nexus/payout/reconstruct/chain-steps'
 import { resultOf } from '@nexus/payout/reconstruct/result'
-import type { ComponentProps } from 'react'
+import { type ComponentProps, lazy, Suspense } from 'react'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useHistory } from '../history/use-history.ts'
@@ -20,6 +21,8 @@ import { NoData } from './no-data.tsx'
 import type { Evidence } from './read.ts'
 import { Series } from './series.tsx'
 import { useEvidenceWords } from './words.ts'
+
+const MembersCheck = lazy(async () => ({ default: (await import('./members/members.tsx')).MembersCheck }))
 
 export function usePack(aepId: Hex) {
   const { relayers } = useSuite().config
@@ -60,6 +63,13 @@ export function EvidenceChecks({ evidence, isDoubted }: ChecksProps) {
           {pack && <PackView pack={pack} />}
           {verdict === 'not-checked' && <NoData evidence={evidence} />}
         </Step>
+        {evidence.feed && isIndexFeed(evidence.feed) && (
+          <Suspense>
+            <MembersCheck facts={evidence.facts} pack={error ? null : pack}>
+              {check => <Step {...check} isDoubted={isDoubted} />}
+            </MembersCheck>
+          </Suspense>
+        )}
         {evidence.feed ? (
           <ResultCheck evidence={evidence} feed={evidence.feed} isDoubted={isDoubted} />
         ) : (

@@ -1,4 +1,5 @@
 import { isFinal } from '@nexus/chain/states'
+import { isIndexFeed } from '@nexus/evidence/indices/mark'
 import { ReportFlag } from '@nexus/kit/report'
 import { History } from '../actions/history.tsx'
 import { useSuite } from '../chain/suite.tsx'
@@ -32,6 +33,9 @@ import { useEvidenceWords } from './words.ts'
 
 /** Few packs are verdicts, and reading runs takes much code. */
 const Verdict = lazy(async () => ({ default: (await import('./verdict.tsx')).Verdict }))
+
+/** Few packs are of an index over rails. */
+const Members = lazy(async () => ({ default: (await import('./members/members.tsx')).Members }))
 
 /** Few packs cost a bond. */
 const Slashing = lazy(async () => ({ default: (await import('../staking/slashing.tsx')).Slashing }))
@@ -119,6 +123,11 @@ function Measurement({ evidence, reporting, again }: MeasurementProps) {
             <Verdict aepId={aepId} feedId={anchor.feedId} />
           </Suspense>
         )}
+        {feed && isIndexFeed(feed) && (
+          <Suspense fallback={<Loading />}>
+            <Members aepId={aepId} feed={feed} anchor={anchor} />
+          </Suspense>
+        )}
         <Measured evidence={evidence} isDoubted={isDoubted} />
         <HearingPanel aepId={aepId} />
         {report && <History entries={report.history} />}
@@ -160,7 +169,7 @@ function Measured({ evidence, isDoubted }: { evidence: Evidence; isDoubted: bool
   const level = `eql.${anchor.eql}` as keyof EvidenceMessages // 0 to 4, as the contract has it
   const quality = pack && !isDoubted ? level : pack === undefined && !error ? 'check.checking' : 'fact.unconfirmed'
   return (
-    <Card className={pack === null || error ? '' : 'awaits-picture'}>
+    <Card className={pack === null || error || isIndexFeed(feed) ? '' : 'awaits-picture'}>
       <Facts
         rows={[
           [say('measured.when'), period],

@@ -1,3 +1,4 @@
+import { isIndexFeed } from '@nexus/evidence/indices/mark'
 import { parseProof } from '@nexus/kit/proof-file'
 import type { CheckPayoutReturnType, PayoutStep } from '@nexus/lib/actions/check-payout'
 import { requireProofOf } from '@nexus/payout/reconstruct/proof/chain'
@@ -20,6 +21,7 @@ import type { CoverPayout } from './transaction.ts'
 import { WorkbookButton } from './workbook-button.tsx'
 
 const Sources = lazy(async () => ({ default: (await import('./sources.tsx')).Sources }))
+const MembersNote = lazy(async () => ({ default: (await import('../evidence/members/members.tsx')).MembersNote }))
 const Voided = lazy(async () => ({ default: (await import('../evidence/voided.tsx')).Voided }))
 
 const GROUPS = [
@@ -148,6 +150,7 @@ function Results({ tx, payout, method, id, scan }: ResultsProps) {
   const covers = data?.covers.filter(({ coverId }) => !payout || coverId === payout.coverId) ?? []
   const readings = covers.flatMap(cover => cover.readings)
   const voided = readings.find(({ isVoid }) => isVoid)
+  const indices = payout?.readings.filter(({ feed }) => isIndexFeed(feed)) ?? []
   const namesSources = own.some(({ step, ok, note }) => step === 'inputs' && ok && note !== '')
   return (
     <>
@@ -179,6 +182,12 @@ function Results({ tx, payout, method, id, scan }: ResultsProps) {
               {[...new Set(texts?.[title])].map(text => (
                 <p key={text}>{text}</p>
               ))}
+              {title === 'proof.result' &&
+                indices.map(reading => (
+                  <Suspense key={reading.part}>
+                    <MembersNote {...reading} />
+                  </Suspense>
+                ))}
             </Check>
           )
         })}
