@@ -43,6 +43,7 @@ import {
 import { planArbiterIssuers } from './steps/issuers.ts'
 import { planKeys } from './steps/keys.ts'
 import { planListing } from './steps/listing.ts'
+import { planMirrors } from './steps/mirrors.ts'
 import { planEndpoints, planNode, planServices, RESTART } from './steps/node.ts'
 import { planOfficers } from './steps/officers.ts'
 import { planPayments } from './steps/payments.ts'
@@ -111,6 +112,7 @@ const networkSteps: readonly Step[] = [
   withOracle(inEachGeneration(planCommittee, one => !one.hasEnded && !one.awaitedCards?.length)),
   planContacts,
   inEachGeneration(planFeeds),
+  inEachGeneration(planMirrors),
   async world => planRailSources(world),
   withNode(inEachGeneration(planServices)),
   planNode,
@@ -224,7 +226,7 @@ export async function applyNetwork(deps: ApplyDeps, options: ApplyOptions) {
     if (!world.contracts) world = await read()
     const { maxGweiPerGas } = plan.cost
     const signing = { account: limitFees(deps, account, maxGweiPerGas), maxGweiPerGas, abi: eventsAndErrorsAbi, say }
-    const actIn = ({ client, manifest }: World): Admin => ({ ...signing, network: { client, manifest } })
+    const actIn = ({ client, manifest }: World): Admin => ({ ...signing, key: account, network: { client, manifest } })
     for (let round = 0; round < MAX_ROUNDS; round++) {
       const own = await applySteps(steps, world, { read, carryOut: (items, now) => deliverOwn(now, actIn(now), items) })
       done.push(...own.done)

@@ -35,6 +35,22 @@ async function scaleToChain({ client }: World, changes: (Change | Calls)[]): Pro
   return changes.map(one => (one.gas && !one.isGasMeasured ? { ...one, gas: scaleGas(one.gas, factor) } : one))
 }
 
+/** Adds up what the changes cost on each mirror's chain. */
+function sumSecondChains({ payer }: World, changes: readonly (Change | Calls)[]) {
+  const costs = changes.flatMap(({ secondChain }) => secondChain ?? [])
+  return [...Map.groupBy(costs, ({ chainId }) => chainId)].map(([chainId, all]) => {
+    const sum = (field: 'feesWei' | 'servicesWei') => all.reduce((total, one) => total + one[field], 0n)
+    const native = (wei: bigint) => etherText(wei, chainId)
+    const missingWei = lack(sum('feesWei') * FEE_MARGIN + sum('servicesWei'), all[0]?.heldWei ?? 0n)
+    const text = `${native(missingWei + sum('feesWei'))} on chain ${chainId} to ${payer}, which applies`
+    return {
+      text: `. On chain ${chainId}, about ${native(sum('feesWei'))} in fees and ${native(sum('servicesWei'))} for the keeper's gas`,
+      // The totals of a shortfall are in the currency of the network's own chain.
+      lacking: missingWei > 0n ? [{ wei: 0n, tokens: 0n, text }] : [],
+    }
+  })
+}
+
 export async function readCost(world: World, items: readonly Item[]): Promise<Funding> {
   const { client, file, asset, contracts, safes, sender, payer } = world
   const changes = await scaleToChain(
@@ -51,7 +67,8 @@ export async function readCost(world: World, items: readonly Item[]): Promise<Fu
     ...(needsNode(file) ? [`${native(servicesWei)} for the services' gas`] : []),
     ...(file.operators.length > 0 || assets > 0n ? [`and ${amountText(assets, asset)} in bonds`] : []),
   ]
-  const text = `${parts.join(', ')}. Apply stops if gas costs more than ${maxGweiPerGas} gwei`
+  const secondChains = sumSecondChains(world, changes)
+  const text = `${parts.join(', ')}${secondChains.map(one => one.text).join('')}. Apply stops if gas costs more than ${maxGweiPerGas} gwei`
 
   // An owner without gas can still sign.
   const ownFees = feesOf(changes.filter(change => !(sender && 'from' in change && safes.has(change.from))))
@@ -84,6 +101,7 @@ export async function readCost(world: World, items: readonly Item[]): Promise<Fu
     return [{ wei, tokens: 0n, text: `${native(wei)} to ${signers.join(' or ')}, which sends the Safe's transaction` }]
   }
   const required = (await Promise.all([...new Set([file.admin, payer])].map(readLack))).flat()
+  required.push(...secondChains.flatMap(one => one.lacking))
   const lacking = [...required, ...(await readLastSignerLack())]
   const shortfall = {
     wei: lacking.reduce((total, { wei }) => total + wei, 0n),

@@ -36,6 +36,7 @@ export async function deliverOwn(world: World, admin: Admin, items: readonly Ite
   const done: string[] = []
   for (const item of items) {
     if (item.kind !== 'change' || !canDeliver(world, item)) continue
+    if ('run' in item && item.isForecast) continue
     if ('run' in item) await item.run(admin)
     else if (item.from !== world.sender) continue
     else {

@@ -3,6 +3,7 @@
 import { type Asset, amountText, assetAt, parseStoredAmount } from '@nexus/actions/asset'
 import { withChainErrors } from '@nexus/actions/reading'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
+import { explainMirrorChain } from '@nexus/chain/mirrors'
 import { resolveSystems } from '@nexus/chain/system-choice'
 import { listSystems } from '@nexus/chain/systems'
 import { inputError, NexusError } from '@nexus/kit/errors'
@@ -72,7 +73,7 @@ export async function readDeployment(
   if (id !== file.chain.id)
     throw inputError(
       'wrong-chain',
-      `the endpoint serves chain ${id}, but ${fileName} is for chain ${file.chain.id}: check --rpc`,
+      `the endpoint serves chain ${id}, but ${fileName} is for chain ${file.chain.id}: check --rpc${folder.has(names.manifest) ? explainMirrorChain(readManifest(folder.at(names.manifest)), id) : ''}`,
     )
   if (isDevelopmentChain(id)) await requireNotRestarted(deps.client, folder)
   const deployed = folder.has(names.manifest) ? await deps.openNetwork(folder.at(names.manifest)) : undefined

@@ -19,6 +19,7 @@ import { z } from 'zod'
 import { replaceNames } from '../engine/named-ids.ts'
 import { listSecretPlaces } from '../engine/secrets.ts'
 import { names } from './folder.ts'
+import { checkMirrors, findCoverFields } from './mirrors/schema.ts'
 import { isObject, listLeaves, readPath } from './overlay.ts'
 import { checkCountry } from './payments/schema.ts'
 import { withRails } from './rails.ts'
@@ -58,6 +59,8 @@ function withPoolIds(json: unknown, fileName: string, say?: (line: string) => vo
 
 /** @throws NexusError `bad-network` with the place of each problem */
 export function parseNetworkFile(json: unknown, fileName: string): NetworkFile {
+  const ofCovers = findCoverFields(json)
+  if (ofCovers.length > 0) throw badNetwork(fileName, ...ofCovers)
   const parsed = networkSchema.safeParse(json)
   if (!parsed.success) {
     const issues = parsed.error.issues.flatMap(issue => narrowIssue(issue, json))
@@ -74,6 +77,7 @@ export function checkNetworkFile(file: NetworkFile, fileName: string, json?: unk
     ...findSecrets(json),
     ...checkSystems(file, json ?? file),
     ...(file.payments ? checkCountry(file.payments) : []),
+    ...checkMirrors(file),
     ...checkDay('arbiters.until', file.arbiters?.until),
     ...(file.seats ?? []).flatMap(({ until }, n) => checkDay(`seats.${n}.until`, until)),
     ...findRepeats(own.map(({ name }) => name)).map(name => `two operators are named ${name}`),
@@ -134,11 +138,11 @@ const DATASET_URL = /^(sources|feeds)\.[^.]+\.url(\.\d(\.url)?)?$/
 const findSecrets = (json: unknown): string[] =>
   listSecretPlaces(json, DATASET_URL).map(
     name =>
-      `${name} seems to contain a key, and this file must have no secret: give your own endpoint with --rpc, and other keys in a "loginFile", "urlFile" or "secretFile"`,
+      `${name} seems to contain a key, and this file must have no secret: give your own endpoint ${name.startsWith('mirrors.') ? 'in "rpcFile"' : 'with --rpc'}, and other keys in a "loginFile", "urlFile" or "secretFile"`,
   )
 
 const MANAGED =
-  /^(operator|account|sources|publish|lists\.publish|tls|relayerConfig|providers|contactsFile|manifestFile|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|payoutRuns|rpcUrls))(\.|$)/
+  /^(operator|account|sources|publish|lists\.publish|tls|relayerConfig|providers|contactsFile|manifestFile|network\.(source|accessManager)|chain\.(chainId|registry|fiatOrders|payoutRuns|rpcUrls)|mirrors\.[^.]+\.(outbox|feeds|chain\.(chainId|mirror|rpcUrls)))(\.|$)/
 const MANAGED_ON_DESK = /^payouts\.(bridge|account)(\.|$)/
 
 /** Checks a part of a configuration with the service's own schema. */

@@ -13,6 +13,7 @@ import { z } from 'zod'
 import { address, parametersSchema } from '../network/parameters.ts'
 import { arbiterIssuersSchema, nvmSchema, seatSchema, seatsSchema } from '../network/seats.ts'
 import { feedsSchema } from './feeds/schema.ts'
+import { mirrorsSchema } from './mirrors/schema.ts'
 import { gasSchema, paymentsSchema } from './payments/schema.ts'
 
 const account = address.refine(text => text !== zeroAddress, 'an address other than zero')
@@ -158,6 +159,9 @@ const firstGenerationSchema = z.strictObject({
   feeds: feedsSchema
     .optional()
     .describe("By name: published numbers that contracts read through Chainlink's AggregatorV3Interface"),
+  mirrors: mirrorsSchema
+    .optional()
+    .describe('By name: copies of some feeds on a second chain, through Hyperlane. No cover can be opened on one'),
   arbiters: z.strictObject({ accounts: z.array(account).max(30), until: seatSchema.shape.until }).optional(),
   arbiterIssuers: arbiterIssuersSchema,
   seats: seatsSchema.optional().describe('Apply hands every power to them, permanently'),

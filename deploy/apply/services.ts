@@ -18,6 +18,8 @@ import { describeRepeats, withCheckedJobs, withFeedContracts } from './feeds/ser
 import { names } from './folder.ts'
 import { describeGasPayer } from './gas-payer.ts'
 import { rootFrom } from './generations/folder.ts'
+import { describeMirrorEndpoints } from './mirrors/endpoints.ts'
+import { describeOutboxes, withMirrors } from './mirrors/services.ts'
 import { badNetwork } from './network-file.ts'
 import { readPath, type Settings } from './overlay.ts'
 import { describeDesk } from './payments/desk.ts'
@@ -102,7 +104,7 @@ export function describeNode(world: World) {
   const sources = resolveSources({ ...ofFeeds, ...file.sources }, from(root))
   function service(name: string, role: Service['role'], settings: Settings): Service {
     const created = createService(file, { name, role }, settings)
-    if (role === 'keeper') return withFeedContracts(world, created)
+    if (role === 'keeper') return withMirrors(world, withFeedContracts(world, created))
     if (role === 'observatory') return withCheckedJobs(world, created, from(root))
     if (role !== 'relayer' || !(provider ?? file.payments)) return created
     const signedElsewhere = listSignedElsewhere(
@@ -116,9 +118,11 @@ export function describeNode(world: World) {
 
   // Operators that the seats' decision on growth announced are older than its contracts.
   const gained = folder.lock.hasGrown ? describeOracleContracts(manifest) : undefined
-  const ofChain = { ...gained, chain: { ...gained?.chain, ...RARE_PROBES } }
-  // A leaver signs until its successor's committee is in force.
-  const leavers = former.filter(({ registration }) => serving.has(registration.operator))
+  const ofChain = { ...gained, chain: { ...gained?.chain, ...describeOutboxes(world), ...RARE_PROBES } }
+  // A leaver signs until its successor's committee is in force, and each mirror has accepted that.
+  const leavers = former.filter(
+    ({ name, registration }) => serving.has(registration.operator) || world.witnesses?.some(one => one.name === name),
+  )
   const relayers = [
     ...own.map(one => {
       const place = one.store
@@ -195,11 +199,15 @@ export function describeNode(world: World) {
 
   const services: Service[] = [...relayers, ...observatories, keeper, ...payments, ...watchers]
   const roles = Object.fromEntries(services.map(one => [one.name, getCommand(one)]))
+  const mirrorEndpoints = describeMirrorEndpoints(world)
+  // The keeper reads a mirror's endpoints only when it starts.
+  const withInputs = (one: Service) =>
+    one.settings['mirrors'] ? { ...one, settings: { ...one.settings, mirrorEndpoints } } : one
   const node = {
     listen: { port: file.port },
-    endpoints: { [file.chain.id]: deps.rpcUrls },
+    endpoints: { ...mirrorEndpoints, [file.chain.id]: deps.rpcUrls },
     roles: { site: file.site.listen && siteRole(`../${names.site}`, file.site.listen), ...roles },
-    revisions: Object.fromEntries(services.map(one => [one.name, computeRevision(folder, one, services)])),
+    revisions: Object.fromEntries(services.map(one => [one.name, computeRevision(folder, withInputs(one), services)])),
     alerts: file.alerts && toChannels(file.alerts, '..'),
     heartbeat: file.heartbeat && toHeartbeat(file.heartbeat),
     backup: file.backup && resolveBackup(file.backup, from('..')),

@@ -21,6 +21,8 @@ export { type Note, wait, warning } from '../engine/items.ts'
 /** Whoever applies. The key at hand need not hold any power. */
 export interface Admin extends Sender {
   account: LocalAccount
+  /** The same account without this chain's limit on fees, for a mirror's chain. */
+  key: LocalAccount
   maxGweiPerGas: number
   say(line: string): void
 }
@@ -35,6 +37,14 @@ export interface Drafter extends Admin {
 
 export type AnyCall = PlannedCall | (SafeCall & { label: string })
 
+/** What a change costs whoever applies on a mirror's chain, and what that account has there. */
+export interface SecondChainCost {
+  chainId: number
+  feesWei: bigint
+  servicesWei: bigint
+  heldWei: bigint
+}
+
 interface Cost {
   /** An estimate for Prague's gas schedule, which the plan scales to the chain's. A change without one needs no key. */
   gas?: bigint
@@ -43,10 +53,14 @@ interface Cost {
   /** What leaves the admin's account: the currency for gas, and the token. */
   wei?: bigint
   assets?: bigint
+  secondChain?: SecondChainCost
 }
 
 /** Of files, or by transactions that any key may send. */
-export interface Change extends ChangeBy<Admin>, Cost {}
+export interface Change extends ChangeBy<Admin>, Cost {
+  /** It needs earlier changes. The plan shows it, and apply leaves it out if those could not be made. */
+  isForecast?: true
+}
 
 /** Calls that one account must send: a key, or a Safe. */
 export interface Calls extends Cost {

@@ -22,7 +22,7 @@ export const toParameters = (file: NetworkFile): WrittenParameters => ({
   postedResults: {},
 })
 
-const ORACLE_FIELDS = ['operators', 'feeds', 'arbiters', 'arbiterIssuers', 'generations'] as const
+const ORACLE_FIELDS = ['operators', 'feeds', 'mirrors', 'arbiters', 'arbiterIssuers', 'generations'] as const
 const COVER_FIELDS = ['payments', 'desk', 'trustee'] as const
 
 const NO_UPGRADE =

@@ -22,6 +22,7 @@ import { withSuccessor } from './generations/successor.ts'
 import { placeVault, viewGeneration } from './generations/view.ts'
 import { type PendingGrowth, withGrowth } from './growth.ts'
 import { type Members, readMembers } from './members.ts'
+import { listWitnesses, type Witness } from './mirrors/witnesses.ts'
 import type { NetworkFile } from './schema.ts'
 import { hasFiles } from './signers.ts'
 import { withoutOracle } from './systems.ts'
@@ -36,6 +37,8 @@ export interface ApplyDeps {
   vault: { folder: string; keyFile: string }
   /** Checks that the chain is that of the manifest. */
   openNetwork(manifestFile: string): Promise<DeployedNetwork>
+  /** Opens a mirror's chain. */
+  openChain(rpcUrls: readonly string[]): Promise<DeployedNetwork['client']>
   /** @returns the folder with the web app, which a checkout first builds into `scratch` */
   buildPages(scratch: string): Promise<string>
   /** The chart's values for a node, without secrets. */
@@ -68,6 +71,8 @@ export interface World extends Deployment, Members, Admins {
   latest: Committee | undefined
   /** The members of both. */
   serving: ReadonlySet<Hex>
+  /** Your former operators that must still sign a mirror's hand-over. */
+  witnesses?: readonly Witness[]
   /** The operators that have lost a bond, in any committee. */
   slashed: ReadonlySet<string>
   /** The added systems, until their contracts have their roles. */
@@ -105,8 +110,11 @@ export async function readWorld(
   const now = Number((await deployment.client.getBlock()).timestamp)
   const shared = { ...deployment, ...admins, sender, payer, deps, file: usable, fileName, folder, now }
   if (deployment.manifest.earlier) return readUpgraded(shared)
-  return withProposed({ ...shared, ...(await readStanding(deployment)), ...(await readMembers(shared, deployment)) })
+  const world = { ...shared, ...(await readStanding(deployment)), ...(await readMembers(shared, deployment)) }
+  return withProposed(await withWitnesses(world))
 }
+
+const withWitnesses = async (world: World): Promise<World> => ({ ...world, witnesses: await listWitnesses(world) })
 
 /** A partner sets up its node from the site's manifest, which has the oracle only after the decision. */
 async function withProposed(world: World): Promise<World> {
@@ -154,7 +162,7 @@ async function readGeneration(shared: Shared, all: readonly Shared[]): Promise<W
   const { work, ignored } = generation < all.length ? await readWork(shared, shared.now, otherPoolsUntil) : {}
   const deps = { ...shared.deps, vault: placeVault(shared.deps.vault, generation) }
   const world = { ...shared, ...standing, ...given, ...members, deps, awaitedCards, work, ignored }
-  if (!isOver || work?.length !== 0) return world
+  if (!isOver || work?.length !== 0) return withWitnesses(world)
   const left = members.own.flatMap(({ name, registration }) => (registration ? { name, registration } : []))
   return {
     ...world,

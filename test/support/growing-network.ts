@@ -53,6 +53,7 @@ export async function openNetworkFolder(
     rpcUrls: [chain.url],
     vault: { folder: at('.nexus/payees'), keyFile: at('.nexus/payees.key') },
     openNetwork: manifest => openNetwork({ rpc: chain.url, manifest }),
+    openChain: rpcUrls => openChain({ rpc: rpcUrls.join() }),
     // The journey in the browser has the real pages.
     async buildPages(scratch) {
       mkdirSync(scratch)

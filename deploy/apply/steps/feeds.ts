@@ -4,19 +4,17 @@ import { parseStoredAmount } from '@nexus/actions/asset'
 import { createWiring } from '@nexus/actions/send-calls'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { generationOf } from '@nexus/chain/generations'
-import { maxEqlOf } from '@nexus/evidence/aep/eql'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { describeTolerance } from '@nexus/evidence/scope/feeds/tolerance'
-import { windowLimitsOf } from '@nexus/evidence/scope/feeds/window-limits'
-import { maxAgeSeconds, type RepeatRequest, repeatRequestSchema } from '@nexus/evidence/scope/repeats'
+import { type RepeatRequest, repeatRequestSchema } from '@nexus/evidence/scope/repeats'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
-import { feedSpecBytes } from '@nexus/kit/feed'
 import { leastQuorum } from '@nexus/kit/report'
 import { DAY } from '@nexus/kit/time'
-import { ensureDeployed, ensureSingletonFactory, ownArtifact, placed } from '@nexus/runtime/chain/create2'
-import { getAddress, toHex } from 'viem'
+import { ensureDeployed, ensureSingletonFactory } from '@nexus/runtime/chain/create2'
+import { getAddress } from 'viem'
 import { planRemoval } from '../../engine/files.ts'
+import { locateAggregator } from '../feeds/aggregator.ts'
 import type { CompiledFeed } from '../feeds/compile.ts'
 import { estimateYearlyMegabytes } from '../feeds/disk.ts'
 import { listKeyProblems } from '../feeds/keys.ts'
@@ -186,14 +184,8 @@ function planContract(
   request: RepeatRequest,
   { sample, codes, size }: CompiledFeed,
 ): Change {
-  const { name, feed, licence, period, firstDay } = request
-  const specification = toHex(feedSpecBytes(feed))
-  const maxAge = maxAgeSeconds(request, file.rules.challengeWindow)
-  const level = maxEqlOf(feed, licence)
-  const artifact = ownArtifact('FeedAggregator')
-  const { minWindowSeconds, maxWindowSeconds } = windowLimitsOf(period)
-  const args = [manifest.registry, specification, minWindowSeconds, maxWindowSeconds, maxAge, level, false, name]
-  const { address } = placed(artifact, args)
+  const { name, feed, period, firstDay } = request
+  const { address, artifact, args, specification, maxAge, level } = locateAggregator(file, manifest.registry, request)
   async function run(admin: Admin) {
     const label = `publish the feed ${name}`
     await send(admin, [

@@ -73,6 +73,7 @@ export const planKeys: Step = async world => {
   planKey(names.keeper, place =>
     createKeeper({
       ...shared,
+      manifest: { ...shared.manifest, mirrors: undefined }, // apply must own these settings, to remove them later
       folder: place,
       port: file.port + portOffsets.keeper,
       relayers: [],

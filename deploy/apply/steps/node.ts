@@ -67,7 +67,11 @@ function needsRestart({ folder, file }: World, overlay: Settings): boolean {
   const owned = folder.lock.owned[name]
   if (!owned || !folder.has(name)) return false
   const present = readSettings(folder.at(name))
-  return listDifferences(present, applyOverlay(present, owned, overlay)).some(path => !followed.test(path))
+  // The endpoints of a mirror's chain are part of the keeper's revision.
+  const isOfMirror = (path: string) =>
+    file.run === 'node' && /^endpoints\./.test(path) && path !== `endpoints.${file.chain.id}`
+  const changed = listDifferences(present, applyOverlay(present, owned, overlay))
+  return changed.some(path => !followed.test(path) && !isOfMirror(path))
 }
 
 function planService({ folder, manifest, deps }: World, service: Service): Change[] {

@@ -47,6 +47,7 @@ export function warnOfLoopback({ file, own }: Pick<World, 'file' | 'own'>): Item
   if (isDevelopmentChain(file.chain.id) || isLoopback(file.site.url)) return []
   const fields = {
     'chain.publicRpc': file.chain.publicRpc,
+    mirrors: Object.values(file.mirrors ?? {}).flatMap(({ chain }) => chain.publicRpc),
     'gasPayer.url': file.gasPayer ? [file.gasPayer.url] : [],
     operators: own.flatMap(one => [one.url, storeUrl(file, one)]),
   }

@@ -73,6 +73,8 @@ const mirrorSchema = z.strictObject({
   mailbox: address,
   homeDomain: z.int().nonnegative(),
   domain: z.int().nonnegative(),
+  /** The contract that checks Hyperlane's messages for the mirror. Absent where that is the mailbox's default. */
+  securityModule: address.optional(),
   /** The outbox has no event before the first of these blocks, and the mirror none before the second. */
   homeFromBlock: z.int().nonnegative(),
   fromBlock: z.int().nonnegative(),

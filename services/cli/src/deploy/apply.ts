@@ -40,6 +40,7 @@ async function openDeps(options: { rpc?: string; maxFee?: number }): Promise<App
     rpcUrls: splitRpcUrls(urls),
     vault: vaultFiles({}),
     openNetwork: manifest => openNetwork({ rpc: urls, manifest }),
+    openChain: rpcUrls => openChain({ rpc: rpcUrls.join() }),
     buildPages: buildWebApplication,
     createHelmValues: dir => createValues({ dir, secrets: false }, () => {}),
   }

@@ -1,6 +1,8 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
+import { listMirrors } from '@nexus/chain/mirrors'
+import type { VerifiedMirror } from '@nexus/deploy/mirror/verify'
 import { type ConstructorArguments, constructorArguments } from '@nexus/deploy/network/creation'
 import { compiledAs, standardInput } from '@nexus/deploy/network/sources'
 import { type VerifiedContract, verifyCode } from '@nexus/deploy/network/verify'
@@ -11,17 +13,25 @@ import { type PublicClient, stringify } from 'viem'
 import { writeJson } from '../shared/files.ts'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
+import { openAndVerifyMirror } from './mirrors.ts'
 
 /** Beside the compiler's inputs. */
 const FORMS = 'contracts.json'
 
 /** Checks that the code on chain is this package's or a release's, and writes the sources for those who want to check that too. */
 export async function verifyDeployment({ sources, ...options }: LookOptions & { sources?: string }): Promise<void> {
-  const { contracts, given } = await look(options, async network => {
+  const { contracts, mirrors, given } = await look(options, async network => {
     const client = network.client as PublicClient
     const found = await verifyCode(client, [...contractsOf(network.manifest), ...identityContracts(network.manifest)])
     const from = BigInt(network.manifest.deployedAtBlock)
-    return { contracts: found, given: sources ? await argumentsOf(client, found.filter(isOwn), from) : new Map() }
+    const mirrors = await Promise.all(
+      listMirrors(network.manifest).map(one => openAndVerifyMirror(network, one, options.manifest)),
+    )
+    return {
+      contracts: found,
+      mirrors,
+      given: sources ? await argumentsOf(client, found.filter(isOwn), from) : new Map(),
+    }
   })
   const own = contracts.filter(isOwn)
   const artifacts = [...new Set(own.map(({ artifact, builtBy }) => builtBy ?? artifact))]
@@ -34,9 +44,10 @@ export async function verifyDeployment({ sources, ...options }: LookOptions & { 
         own.map(contract => formOf(contract, given.get(contract.address))),
       )
   }
-  emit(options.json === true, { contracts }, () =>
+  emit(options.json === true, { contracts, ...(mirrors.length > 0 && { mirrors }) }, () =>
     [
       rows('code on chain', contracts.map(rowOf)),
+      ...mirrors.map(describeMirror),
       ...(sources ? [`${artifacts.length} inputs of the compiler are in ${sources}`] : []),
       ...(sources ? sourcesLeftOut(contracts) : []),
     ].join('\n'),
@@ -48,8 +59,21 @@ export async function verifyDeployment({ sources, ...options }: LookOptions & { 
       `the code of ${others.map(({ name, address }) => `${name} (${address})`).join(', ')} is neither this package's nor an earlier release's: compare it with the version that deployed it`,
       { contracts: others },
     )
+  const problems = mirrors.flatMap(({ name, problems }) => problems.map(problem => `the mirror ${name}: ${problem}`))
+  if (problems.length > 0) throw verificationError('other-code', problems.join('; '), { problems })
   if (given instanceof NexusError) throw given
 }
+
+const describeMirror = ({ name, contracts, problems }: VerifiedMirror): string =>
+  rows(`the mirror ${name}`, [
+    ...contracts.map(
+      (one): Row => [
+        one.name,
+        `${one.address} on chain ${one.chainId} is ${one.isGenuine ? one.artifact : 'something else'}`,
+      ],
+    ),
+    ['pairing', problems.length > 0 ? 'not as the manifest says' : 'as the manifest says, with its first committee'],
+  ])
 
 /** The contracts that say who counts as a person in a round. */
 const identityContracts = (manifest: Manifest): Named[] =>

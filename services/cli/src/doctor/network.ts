@@ -7,6 +7,7 @@ import type { Finding } from '@nexus/runtime/doctor/finding'
 import { trustOf } from '../shared/event-indexes.ts'
 import { type CommandNetwork, type NetworkOptions, openNetwork, withChainErrors } from '../shared/network.ts'
 import { examineFeedContracts } from './feed-contracts.ts'
+import { examineMirrors } from './mirrors.ts'
 
 type Options = NetworkOptions & { contacts?: string; keeper?: string }
 
@@ -44,6 +45,7 @@ export const openAndExamine = (options: Options): Promise<Finding[]> =>
         examineNetwork(network),
         examineReaders(network),
         examineFeedContracts(network, options),
+        examineMirrors(network, options),
         examineContacts(network, options),
         examineProtections(options),
       ])

@@ -1,5 +1,6 @@
 import { withChainErrors } from '@nexus/actions/reading'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
+import { explainMirrorChain } from '@nexus/chain/mirrors'
 import type { ListSource } from '@nexus/cover/runs/list'
 import { inputError } from '@nexus/kit/errors'
 import { confirmChain, isChainOf } from '@nexus/runtime/chain/identity'
@@ -83,6 +84,10 @@ export async function openNetwork(options: NetworkOptions, listContracts?: ListC
   const client = clientOf(rpc, manifest.chainId, manifest, listContracts?.(manifest), chooseIndexes(options.manifest))
   announceTrust(client)
   const [chainId, isSame] = await withChainErrors(() => Promise.all([client.getChainId(), isChainOf(client, manifest)]))
+  const [group = '', command] = invocation.getStore()?.path ?? []
+  // Only the commands that could create a cover spend a request on this.
+  if (chainId === manifest.chainId && (group === 'deploy' || `${group} ${command}` === 'pool create'))
+    await (await import('@nexus/runtime/chain/mirror')).requireNoMirror(client, manifest.registry)
   if (chainId === manifest.chainId && isSame) {
     confirmChain(client, manifest)
     if (!manifest.earlier) return { manifest, client }
@@ -92,7 +97,7 @@ export async function openNetwork(options: NetworkOptions, listContracts?: ListC
   const genesis = await client.getBlock({ blockNumber: 0n }).catch(() => undefined)
   throw inputError(
     'wrong-chain',
-    `${splitRpcUrls(rpc).map(hostOf).join(' or ')} serves chain ${chainId}, but the manifest is for ${chainId === manifest.chainId ? 'another chain with the same ID' : `chain ${manifest.chainId}`}: check --rpc and --manifest`,
+    `${splitRpcUrls(rpc).map(hostOf).join(' or ')} serves chain ${chainId}, but the manifest is for ${chainId === manifest.chainId ? 'another chain with the same ID' : `chain ${manifest.chainId}`}: check --rpc and --manifest${explainMirrorChain(manifest, chainId)}`,
     {
       expected: { chainId: manifest.chainId, genesis: manifest.genesis },
       actual: { chainId, genesis: genesis?.hash ?? null },

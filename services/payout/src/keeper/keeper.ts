@@ -11,6 +11,7 @@ import { entriesMigration } from '@nexus/evidence/mirror/outbox'
 import { feedWaits } from '@nexus/evidence/observatory/feed-waits'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { type Chain, connectChain, readChain, requireChainId, standsStill } from '@nexus/runtime/chain/chain'
+import { requireNoMirror } from '@nexus/runtime/chain/mirror'
 import { watchChain } from '@nexus/runtime/chain/problems'
 import { openStore } from '@nexus/runtime/database/sqlite'
 import { gasCheck } from '@nexus/runtime/doctor/gas'
@@ -301,7 +302,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
     let send: Loop | undefined
     let isChecked = false
     async function pass(): Promise<void> {
-      if (!isChecked) await requireChainId(chain)
+      if (!isChecked) await requireChainId(chain).then(() => requireNoMirror(chain.client, registryAddress))
       isChecked = true
       if (!policyBook) await registry.sync()
       else if ((await work({ ...workDeps, policyBook })) > 0) send?.wake()

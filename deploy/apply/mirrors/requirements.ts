@@ -1,0 +1,54 @@
+/** What a new mirror needs of both chains. Its contracts check the same, but only after the first of them has been paid for. */
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { type Address, BaseError, ContractFunctionRevertedError, ContractFunctionZeroDataError, parseAbi } from 'viem'
+import type { DeployedNetwork } from '../../network/network.ts'
+import { badNetwork } from '../network-file.ts'
+import type { World } from '../world.ts'
+import { listFixedFields, type MirrorEntry } from './schema.ts'
+
+type Client = DeployedNetwork['client']
+
+const mailboxAbi = parseAbi(['function localDomain() view returns (uint32)'])
+
+const isRefusal = (error: unknown): boolean =>
+  error instanceof ContractFunctionRevertedError || error instanceof ContractFunctionZeroDataError
+
+/** A contract that lacks a function reverts, or returns nothing. */
+function unlessRefused(error: unknown): undefined {
+  if (error instanceof BaseError && error.walk(isRefusal)) return undefined
+  throw error
+}
+
+/** @throws NexusError `bad-network` with each cause */
+export async function requireFitChains(world: World, second: Client, name: string, entry: MirrorEntry): Promise<void> {
+  const { homeMailbox, homeDomain, mailbox, domain, securityModule } = listFixedFields(world.file, entry)
+  async function checkMailbox(client: Client, address: Address, wanted: number, fields: readonly [string, string]) {
+    const place = `${address} on chain ${client.chain.id}`
+    const remedy = "Take the mailbox's address from Hyperlane's registry"
+    if (!(await client.getCode({ address }))) return `${fields[0]}: there is no contract at ${place}. ${remedy}`
+    const actual = await client
+      .readContract({ address, abi: mailboxAbi, functionName: 'localDomain' })
+      .catch(unlessRefused)
+    if (actual === undefined) return `${fields[0]}: ${place} is no mailbox. ${remedy}`
+    if (actual === wanted) return undefined
+    return `${fields[1]}: the mailbox ${place} has the domain ${actual}, and not ${wanted}. If Hyperlane's registry has that domain for this chain, write "${fields[1]}": ${actual}`
+  }
+  async function checkModule() {
+    if (!securityModule || (await second.getCode({ address: securityModule }))) return undefined
+    return `securityModule: there is no contract at ${securityModule} on chain ${second.chain.id}`
+  }
+  const found = await Promise.all([
+    checkMailbox(world.client, homeMailbox, homeDomain, ['homeMailbox', 'homeDomain']),
+    checkMailbox(second, mailbox, domain, ['mailbox', 'domain']),
+    checkModule(),
+  ])
+  const problems = found.flatMap(problem => (problem ? `mirrors.${name}.${problem}` : []))
+  if (problems.length > 0) throw badNetwork(world.fileName, ...problems)
+}
+
+/** The registries of the first releases leave false evidence final, so their mirror could retract nothing. */
+export async function canRetract({ client, manifest, contracts }: World): Promise<boolean> {
+  if (contracts) return true
+  const call = { address: manifest.registry, abi: evidenceRegistryAbi, functionName: 'holdSeconds' } as const
+  return (await client.readContract(call).catch(unlessRefused)) !== undefined
+}

@@ -1,0 +1,21 @@
+/** Verifies the mirrors of a network, for the doctor and for `nexus deploy verify`. */
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import type { NamedMirror } from '@nexus/chain/mirrors'
+import { type VerifiedMirror, verifyMirror } from '@nexus/deploy/mirror/verify'
+import { readNodeConfig } from '@nexus/runtime/node/config'
+import { NODE_FILE } from '@nexus/runtime/service/config'
+import { type CommandNetwork, openChain, withChainErrors } from '../shared/network.ts'
+
+/** Uses the endpoints of the node beside the manifest, or else the manifest's public ones. @throws NexusError if either chain cannot be read */
+export async function openAndVerifyMirror(
+  network: CommandNetwork,
+  mirror: NamedMirror,
+  manifestFile: string | undefined,
+): Promise<VerifiedMirror> {
+  const node = manifestFile && path.join(path.dirname(manifestFile), 'node')
+  const own =
+    node && existsSync(path.join(node, NODE_FILE)) ? readNodeConfig(node).endpoints[mirror.chainId] : undefined
+  const second = await openChain({ rpc: (own ?? mirror.publicRpc).join() })
+  return withChainErrors(() => verifyMirror(network, second, mirror))
+}
