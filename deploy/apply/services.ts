@@ -1,6 +1,7 @@
 /** The services of your node, and the settings that the network file gives each. */
 
 import path from 'node:path'
+import { listOutboxes } from '@nexus/evidence/mirror/outbox'
 import { resolveSources } from '@nexus/evidence/packs/sources-config'
 import { describeOracleContracts } from '@nexus/evidence/relayer/operator/create'
 import { readLimited } from '@nexus/kit/read-file'
@@ -19,7 +20,7 @@ import { names } from './folder.ts'
 import { describeGasPayer } from './gas-payer.ts'
 import { rootFrom } from './generations/folder.ts'
 import { describeMirrorEndpoints } from './mirrors/endpoints.ts'
-import { describeOutboxes, withMirrors } from './mirrors/services.ts'
+import { withMirrors } from './mirrors/services.ts'
 import { badNetwork } from './network-file.ts'
 import { readPath, type Settings } from './overlay.ts'
 import { describeDesk } from './payments/desk.ts'
@@ -118,7 +119,7 @@ export function describeNode(world: World) {
 
   // Operators that the seats' decision on growth announced are older than its contracts.
   const gained = folder.lock.hasGrown ? describeOracleContracts(manifest) : undefined
-  const ofChain = { ...gained, chain: { ...gained?.chain, ...describeOutboxes(world), ...RARE_PROBES } }
+  const ofChain = { ...gained, chain: { ...gained?.chain, outboxes: listOutboxes(manifest), ...RARE_PROBES } }
   // A leaver signs until its successor's committee is in force, and each mirror has accepted that.
   const leavers = former.filter(
     ({ name, registration }) => serving.has(registration.operator) || world.witnesses?.some(one => one.name === name),

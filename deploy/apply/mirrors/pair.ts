@@ -1,18 +1,18 @@
 /** Deploys a new mirror: the outbox at home, and on the second chain the mirror, its aggregators and its gateway. */
-import { createWiring } from '@nexus/actions/send-calls'
 import { evidenceOutboxAbi } from '@nexus/chain/abi/EvidenceOutbox'
 import type { MirrorRecord } from '@nexus/chain/manifest'
 import { locateGateway } from '@nexus/cover/onchain/gateway'
 import { feedIdOf } from '@nexus/kit/feed'
-import { ensureSingletonFactory, isDeployed, mined, SINGLETON_FACTORY, type Wiring } from '@nexus/runtime/chain/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import type { Address, Hex } from 'viem'
 import { createRoute, locatePair, readCommittee } from '../../mirror/route.ts'
 import type { DeployedNetwork } from '../../network/network.ts'
+import type { Plan, PlannedContract } from '../../network/plan.ts'
 import { locateAggregator } from '../feeds/aggregator.ts'
-import type { Admin } from '../step.ts'
+import { type Admin, deployPlan } from '../step.ts'
 import type { World } from '../world.ts'
 import { listFixedFields, type MirrorEntry } from './schema.ts'
-import { openWiring } from './sending.ts'
+import { deployThere } from './sending.ts'
 
 type Client = DeployedNetwork['client']
 
@@ -37,6 +37,16 @@ export async function locateContracts(world: World, entry: MirrorEntry) {
 }
 export type MirrorContracts = NonNullable<Awaited<ReturnType<typeof locateContracts>>>
 
+/** No constructor here calls another contract of the mirror, so none has to wait for one. */
+const toContract = (artifact: string, { address, data }: { address: Address; data: Hex }): PlannedContract => ({
+  name: artifact,
+  artifact,
+  abi: ownArtifact(artifact).abi,
+  address,
+  data,
+  needs: [],
+})
+
 /** Deploys what the chains lack, so it is safe to repeat. @returns the record for the manifest */
 export async function deployContracts(
   world: World,
@@ -45,18 +55,15 @@ export async function deployContracts(
   { ends, firstCommittee, outbox, mirror, feeds, gateway }: MirrorContracts,
 ): Promise<Omit<MirrorRecord, 'publicRpc'>> {
   const starts = await findStartBlocks(world, second, outbox.address)
-  async function deploy(wiring: Wiring, what: string, { address, data }: { address: Address; data: Hex }) {
-    if (await isDeployed(wiring, address)) return
-    const { transactionHash } = await mined(wiring, `deploy ${what}`, { to: SINGLETON_FACTORY, data })
-    admin.say(`deploy ${what}: ${transactionHash}`)
-  }
-  const [home, away] = [createWiring(admin), await openWiring(world, admin, second)]
-  await ensureSingletonFactory(away)
+  const toPlan = (...contracts: PlannedContract[]): Plan => ({
+    contracts,
+    accessManager: world.manifest.accessManager,
+    calls: [],
+  })
   // The mirror comes first, so that no outbox sends to an empty address.
-  await deploy(away, 'the mirror', mirror)
-  await deploy(home, 'the outbox', outbox)
-  for (const feed of feeds) await deploy(away, `the mirror's feed ${feed.name}`, feed)
-  await deploy(away, "the mirror's gateway", gateway)
+  const readers = [...feeds.map(feed => toContract('FeedAggregator', feed)), toContract('EvidenceGateway', gateway)]
+  await deployThere(world, admin, second, toPlan(toContract('EvidenceMirror', mirror), ...readers))
+  await deployPlan(admin, toPlan(toContract('EvidenceOutbox', outbox)))
   return {
     ...ends,
     ...starts,

@@ -1,15 +1,8 @@
-/** The settings that the network's mirrors give its services. */
-import { listMirrors } from '@nexus/chain/mirrors'
+/** The settings that the network's mirrors give its keeper. */
 import { describeMirrors } from '@nexus/payout/keeper/mirror-settings'
-import { isObject, mergeSettings, readPath, type Settings } from '../overlay.ts'
+import { isObject, mergeSettings, readPath } from '../overlay.ts'
 import type { Service } from '../service.ts'
 import type { World } from '../world.ts'
-
-/** Returns the part of a relayer's `chain` that makes it witness. */
-export function describeOutboxes({ manifest }: World): Settings {
-  const outboxes = listMirrors(manifest).map(({ outbox }) => outbox)
-  return outboxes.length > 0 ? { outboxes } : {}
-}
 
 /** The file's own settings for a mirror count only while that is deployed: alone, they would keep the keeper from starting. */
 export function withMirrors({ file, manifest }: World, keeper: Service): Service {

@@ -192,7 +192,7 @@ export function describeJourney(title: string, bridge: Bridge): void {
       const refused = await world.folder.apply().catch(error => error)
       expect(refused.code).to.equal('not-funded')
       expect(refused.message).to.match(
-        new RegExp(`nothing was sent: send at least 1000\\.\\d+ ETH on chain 1337 to ${person(0).address}`),
+        new RegExp(`nothing was sent: send at least 1000\\.\\d+ ether on chain 1337 to ${person(0).address}`),
       )
       expect(await world.away.client.getTransactionCount(person(0))).to.equal(0)
     })
@@ -200,7 +200,7 @@ export function describeJourney(title: string, bridge: Bridge): void {
     it('is set up by the commands of the page, after an apply that was interrupted', async () => {
       edit({})
       await world.startNode()
-      const interrupt = (line: string) => void (line.startsWith('deploy the outbox') && expect.fail('interrupted'))
+      const interrupt = (line: string) => void (line.includes('EvidenceOutbox') && expect.fail('interrupted'))
       expect(await world.folder.apply(0, interrupt).catch(String)).to.include('interrupted')
       const sentAtHome = await world.home.client.getTransactionCount(person(0))
       const steps = readSteps(PAGE).filter(step => step.kind === 'type')
