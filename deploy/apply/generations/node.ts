@@ -17,6 +17,7 @@ export function describeWholeNode(world: World) {
     const suffix = suffixOf(generation)
     const own = describeNode(one)
     outside.push(...own.outside)
+    Object.assign(node.endpoints, own.node.endpoints) // a mirror can belong to a later generation only
     return own.services.map(service => {
       const name = service.name.includes(suffix) ? service.name : `${service.name}${suffix}`
       const command = getCommand(service).with(-1, `${generationFolder(generation)}/${configName(service)}`)

@@ -21,6 +21,7 @@ import {
   parseSignature,
   serializeCompactSignature,
   signatureToCompactSignature,
+  stringify,
   toHex,
   zeroHash,
 } from 'viem'
@@ -107,7 +108,7 @@ export function describeJourney(title: string, bridge: Bridge): void {
         if (!isSilent) await bridge.relay()
         return (await isTrue()) || undefined
       }
-      return until(look, { what, withinMs: Number(process.env['NEXUS_WITHIN'] ?? WITHIN_MS), everyMs: 700 })
+      return until(look, { what, withinMs: WITHIN_MS, everyMs: 700 })
     }
     const waitForParcels = (wanted: number | string) =>
       waitFor(`the contract on the second chain to get ${wanted}`, async () => (await readParcels()) === wanted)
@@ -349,7 +350,7 @@ export function describeJourney(title: string, bridge: Bridge): void {
       chmodSync(folder.at('second.rpc'), 0o600)
       const before = folder.read('node/node.json').revisions.keeper
       edit({ chain: { ...entry.chain, rpcFile: 'second.rpc' } })
-      expect(JSON.stringify(await folder.apply())).to.not.include(API_KEY)
+      expect(stringify(await folder.apply())).to.not.include(API_KEY)
       const files = globSync('**/*.json', { cwd: folder.at('') })
       expect(files.filter(name => readFileSync(folder.at(name), 'utf8').includes(API_KEY))).to.deep.equal([
         'node/node.json',

@@ -18,7 +18,7 @@ import { compileCache, eventually, failOnDeath, getJson, quickly } from '../../s
 export const SECOND_CHAIN = 1_337
 export const REVISION = keccak256(toHex('the revised pack'))
 const STARTS_AT = Date.parse('2027-01-10T06:00:00Z') / 1_000
-export const QUICK_POLLS = { pollMs: 500, idleMs: 2_000, confirmations: 1 }
+const QUICK_POLLS = { pollMs: 500, idleMs: 2_000, confirmations: 1 }
 
 /** Person 0 is the admin, 1 plays the bridge, and 2 is a stranger. */
 async function startChain(chainId: number): Promise<PlainNode> {
@@ -47,7 +47,7 @@ export async function startWorld() {
     life.add('API', async () => api.close().closeAllConnections())
 
     const folder = await openNetworkFolder(home)
-    life.add('folder', async () => void (process.env['NEXUS_KEEP'] ? console.log(folder.at('')) : folder.remove()))
+    life.add('folder', async () => folder.remove())
     const port = await reserveNodePorts(7)
     const env = {
       ...folder.env,

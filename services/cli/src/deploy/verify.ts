@@ -1,7 +1,6 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
-import { listMirrors } from '@nexus/chain/mirrors'
 import type { VerifiedMirror } from '@nexus/deploy/mirror/verify'
 import { type ConstructorArguments, constructorArguments } from '@nexus/deploy/network/creation'
 import { compiledAs, standardInput } from '@nexus/deploy/network/sources'
@@ -13,7 +12,7 @@ import { type PublicClient, stringify } from 'viem'
 import { writeJson } from '../shared/files.ts'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
-import { openAndVerifyMirror } from './mirrors.ts'
+import { listAllMirrors, openAndVerifyMirror } from './mirrors.ts'
 
 /** Beside the compiler's inputs. */
 const FORMS = 'contracts.json'
@@ -25,7 +24,7 @@ export async function verifyDeployment({ sources, ...options }: LookOptions & { 
     const found = await verifyCode(client, [...contractsOf(network.manifest), ...identityContracts(network.manifest)])
     const from = BigInt(network.manifest.deployedAtBlock)
     const mirrors = await Promise.all(
-      listMirrors(network.manifest).map(one => openAndVerifyMirror(network, one, options.manifest)),
+      listAllMirrors(network).map(one => openAndVerifyMirror(one.network, one.mirror, options.manifest)),
     )
     return {
       contracts: found,

@@ -1,17 +1,16 @@
 /** Checks the code, the pairing and the first committee of each mirror. */
-import { listMirrors } from '@nexus/chain/mirrors'
 import { notChecked } from '@nexus/deploy/doctor/examine'
 import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
-import { openAndVerifyMirror } from '../deploy/mirrors.ts'
+import { listAllMirrors, openAndVerifyMirror } from '../deploy/mirrors.ts'
 import type { CommandNetwork } from '../shared/network.ts'
 
 const CHECK = 'mirrors'
 const REMEDY =
   'Let no contract read it. If the manifest was edited, restore it; otherwise add a new mirror to the network file, and run `nexus deploy apply`.'
 
-export const examineMirrors = (network: CommandNetwork, { manifest }: { manifest?: string }): Promise<Finding[]> =>
+export const examineMirrors = (whole: CommandNetwork, { manifest }: { manifest?: string }): Promise<Finding[]> =>
   Promise.all(
-    listMirrors(network.manifest).map(mirror =>
+    listAllMirrors(whole).map(({ network, mirror }) =>
       openAndVerifyMirror(network, mirror, manifest).then(
         ({ name, problems }) => {
           const subject = `the mirror ${name} on chain ${mirror.chainId}`
