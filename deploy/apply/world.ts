@@ -22,12 +22,13 @@ import { withSuccessor } from './generations/successor.ts'
 import { placeVault, viewGeneration } from './generations/view.ts'
 import { type PendingGrowth, withGrowth } from './growth.ts'
 import { type Members, readMembers } from './members.ts'
+import type { SecondChainDeps } from './mirrors/endpoints.ts'
 import { listWitnesses, type Witness } from './mirrors/witnesses.ts'
 import type { NetworkFile } from './schema.ts'
 import { hasFiles } from './signers.ts'
 import { withoutOracle } from './systems.ts'
 
-export interface ApplyDeps {
+export interface ApplyDeps extends SecondChainDeps {
   client: DeployedNetwork['client']
   /** For the services. They may contain keys, so they go only into the node's folder. */
   rpcUrls: readonly string[]
@@ -37,8 +38,6 @@ export interface ApplyDeps {
   vault: { folder: string; keyFile: string }
   /** Checks that the chain is that of the manifest. */
   openNetwork(manifestFile: string): Promise<DeployedNetwork>
-  /** Opens a mirror's chain. */
-  openChain(rpcUrls: readonly string[]): Promise<DeployedNetwork['client']>
   /** @returns the folder with the web app, which a checkout first builds into `scratch` */
   buildPages(scratch: string): Promise<string>
   /** The chart's values for a node, without secrets. */

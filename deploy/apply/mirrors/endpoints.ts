@@ -3,12 +3,24 @@ import { listMirrors } from '@nexus/chain/mirrors'
 import { readLimited } from '@nexus/kit/read-file'
 import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { chainSchema } from '@nexus/runtime/service/config'
+import type { DeployedNetwork } from '../../network/network.ts'
+import type { Given } from '../deployment.ts'
 import { badNetwork } from '../network-file.ts'
-import type { World } from '../world.ts'
 import type { MirrorEntry } from './schema.ts'
 
+export interface SecondChainDeps {
+  /** Opens a mirror's chain. */
+  openChain(rpcUrls: readonly string[]): Promise<DeployedNetwork['client']>
+}
+
+/** The part of the world from which a mirror's chain is reached. */
+export interface MirrorWorld extends Given, DeployedNetwork {
+  hasNode: boolean
+  deps: SecondChainDeps
+}
+
 /** A machine without the node need not have the secret file, and then uses the public endpoints. @throws NexusError `bad-network` */
-export function readEndpoints({ fileName, folder, hasNode }: World, name: string, { chain }: MirrorEntry): string[] {
+function readEndpoints({ fileName, folder, hasNode }: MirrorWorld, name: string, { chain }: MirrorEntry): string[] {
   const { publicRpc, rpcFile } = chain
   if (rpcFile === undefined || (!hasNode && !folder.has(rpcFile))) return publicRpc
   const refuse = (problem: string) => badNetwork(fileName, `mirrors.${name}.chain.rpcFile: ${rpcFile} ${problem}`)
@@ -20,7 +32,7 @@ export function readEndpoints({ fileName, folder, hasNode }: World, name: string
 }
 
 /** @throws NexusError `chain-unavailable`, `bad-network` also if it serves another chain than the entry names */
-export async function openSecondChain(world: World, name: string, entry: MirrorEntry) {
+export async function openSecondChain(world: MirrorWorld, name: string, entry: MirrorEntry) {
   const client = await world.deps.openChain(readEndpoints(world, name, entry))
   if (client.chain.id === entry.chain.id) return client
   throw badNetwork(
@@ -30,7 +42,7 @@ export async function openSecondChain(world: World, name: string, entry: MirrorE
 }
 
 /** Returns the endpoints of the deployed mirrors for node.json, by chain. Mirrors on one chain share those of the first. */
-export function describeMirrorEndpoints(world: World): Record<number, string[]> {
+export function describeMirrorEndpoints(world: MirrorWorld): Record<number, string[]> {
   const all = listMirrors(world.manifest).flatMap(({ name, chainId }) => {
     const entry = world.file.mirrors?.[name]
     return entry ? [[chainId, readEndpoints(world, name, entry)] as const] : []

@@ -11,7 +11,8 @@ import type { Plan, PlannedContract } from '../../network/plan.ts'
 import { locateAggregator } from '../feeds/aggregator.ts'
 import { type Admin, deployPlan } from '../step.ts'
 import type { World } from '../world.ts'
-import { listFixedFields, type MirrorEntry } from './schema.ts'
+import { listFixedFields } from './entries.ts'
+import type { MirrorEntry } from './schema.ts'
 import { deployThere } from './sending.ts'
 
 type Client = DeployedNetwork['client']

@@ -4,7 +4,8 @@ import { type Address, BaseError, ContractFunctionRevertedError, ContractFunctio
 import type { DeployedNetwork } from '../../network/network.ts'
 import { badNetwork } from '../network-file.ts'
 import type { World } from '../world.ts'
-import { listFixedFields, type MirrorEntry } from './schema.ts'
+import { listFixedFields } from './entries.ts'
+import type { MirrorEntry } from './schema.ts'
 
 type Client = DeployedNetwork['client']
 

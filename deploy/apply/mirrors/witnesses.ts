@@ -8,9 +8,9 @@ import { readNodeConfig } from '@nexus/runtime/node/config'
 import { NODE_FILE } from '@nexus/runtime/service/config'
 import { readCommittee } from '../../mirror/route.ts'
 import { names } from '../folder.ts'
+import type { Members } from '../members.ts'
 import { configName } from '../service.ts'
-import type { World } from '../world.ts'
-import { openSecondChain } from './endpoints.ts'
+import { type MirrorWorld, openSecondChain } from './endpoints.ts'
 
 /** A former operator of yours whose signature a mirror may still need. */
 export interface Witness {
@@ -18,11 +18,17 @@ export interface Witness {
   mirror: string
 }
 
+interface CommitteeWorld extends MirrorWorld, Pick<Members, 'former'> {
+  inForce: { version: number } | undefined
+  /** The members of the committee in force, and of the last one that was announced. */
+  serving: ReadonlySet<string>
+}
+
 export const isOutage = (error: unknown): error is NexusError =>
   error instanceof NexusError && error.exitCode === ExitCode.tryAgain
 
 /** The node names the services of later generations otherwise than their folders, so this goes by the file that a role reads. */
-function isRunning({ fileName, folder }: World, name: string): boolean {
+function isRunning({ fileName, folder }: CommitteeWorld, name: string): boolean {
   const node = path.resolve(path.dirname(fileName), names.node)
   if (!folder.has(node, NODE_FILE)) return false
   const own = folder.at(names.node, configName({ name, role: 'relayer' }))
@@ -30,7 +36,7 @@ function isRunning({ fileName, folder }: World, name: string): boolean {
 }
 
 /** Only those that the node still runs are listed: a retired relayer may have lost its port to another. */
-export async function listWitnesses(world: World): Promise<Witness[]> {
+export async function listWitnesses(world: CommitteeWorld): Promise<Witness[]> {
   const mirrors = listMirrors(world.manifest)
   if (mirrors.length === 0) return []
   const leavers = world.former.filter(
@@ -47,7 +53,7 @@ export async function listWitnesses(world: World): Promise<Witness[]> {
 }
 
 /** Lists the members of the committee that the mirror knows, and of all later ones. */
-async function listNeeded(world: World, { name, mirror, firstCommittee }: NamedMirror): Promise<Set<string>> {
+async function listNeeded(world: CommitteeWorld, { name, mirror, firstCommittee }: NamedMirror): Promise<Set<string>> {
   const needed = new Set<string>()
   const entry = world.file.mirrors?.[name]
   if (!entry) return needed
