@@ -1,6 +1,9 @@
 import module from 'node:module'
 import path from 'node:path'
 import '@nexus/runtime/built-packages'
+import { exitWithLauncher } from './launcher.ts'
+
+exitWithLauncher()
 
 // Compiled modules are kept in the user's cache folder, for this process and those it starts: they load in two thirds of the time.
 const { env } = process

@@ -1,7 +1,11 @@
-import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'chai'
+import { killAll, listTree } from '../../../scripts/processor-time.ts'
 
 const main = fileURLToPath(new URL('../../../services/cli/src/main.ts', import.meta.url))
 
@@ -28,5 +32,23 @@ describe('nexus', () => {
   it('exits 0 for its help and 2 for a command it does not have', () => {
     expect(nexus('--help').status).to.equal(0)
     expect(nexus('bogus').error()).to.include({ code: 'usage', message: "unknown command 'bogus'" })
+  })
+
+  it('ends when the script that started it is killed', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-killed-'))
+    const script = spawn(process.execPath, ['nexus', 'pay', 'sandbox', folder, '--provider', 'sms'])
+    const [printed] = await once(script.stdout, 'data')
+    const started = listTree(Number(script.pid))
+    try {
+      expect(`${printed}`).to.include('runs at')
+      script.kill('SIGKILL')
+      // The command shares the script's output, which closes only when both have ended.
+      await once(script, 'close', { signal: AbortSignal.timeout(20_000) })
+    } catch (error) {
+      killAll(started)
+      throw error
+    } finally {
+      rmSync(folder, { recursive: true })
+    }
   })
 })
