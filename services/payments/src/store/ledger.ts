@@ -349,6 +349,9 @@ export const keepName = (store: Store, { name, destination, bank }: NamedAccount
 export const namesOf = (store: Store, payments: readonly Payment[]): (NameCheck | undefined)[] =>
   payments.map(nameBook(store))
 
+export const hasNameChecks = (store: Store): boolean =>
+  store.get('SELECT result FROM name_checks LIMIT 1') !== undefined
+
 export function nameBook(store: Store): (payment: NamedAccount) => NameCheck | undefined {
   const all = store.all<{ name: string; destination: string; bank: string; result: NameResult; found: string }>(
     'SELECT * FROM name_checks',

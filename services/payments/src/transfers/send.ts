@@ -125,7 +125,8 @@ export function providerFiles(store: Store, number: number, leftOut?: ReadonlySe
         name: `payments-${number}${parts.length === 1 ? '' : `-${part}-of-${parts.length}`}${day ? `-on-${day}` : ''}.${ending}`,
         // Only one file is in memory at a time.
         get text() {
-          const payments = eachPayment(store, number, { from, to }).filter(payment => payment.part === part)
+          const columns = isBank(layout) ? '*' : columnsFor(layout)
+          const payments = eachPayment(store, number, { from, to, columns }).filter(payment => payment.part === part)
           return isBank(layout)
             ? transfersText({ settings: layout, purpose: found.purpose, sentAt, day, payments: [...payments] })
             : fileText(layout, found.purpose, payments)
@@ -162,6 +163,30 @@ function leaveOutPaid(store: Store, number: number): void {
      )`,
     number,
   )
+}
+
+/** The columns of the ledger from which `fileText` takes each value. */
+const SOURCES: Record<ColumnValue, readonly (keyof Payment)[]> = {
+  reference: ['id'],
+  phone: ['destination'],
+  internationalPhone: ['destination'],
+  account: ['destination'],
+  voucher: ['destination'],
+  bank: ['bank'],
+  cell: ['bank'],
+  network: ['bank'],
+  name: ['name'],
+  amount: ['amount'],
+  currency: [],
+  purpose: [],
+  person: ['person'],
+  verification: ['verification', 'person'],
+}
+
+/** Names only the columns that a provider's file needs, because each personal value that is read must be decrypted. */
+function columnsFor({ file }: TableTemplate): string {
+  const sources = file.columns.flatMap(column => ('text' in column ? [] : SOURCES[column.value]))
+  return [...new Set(['row', 'part', ...sources])].join(', ')
 }
 
 /** The file of a provider that takes a spreadsheet. */

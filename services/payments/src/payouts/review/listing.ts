@@ -10,7 +10,7 @@ import { readNewest } from '../../people/register/entries.ts'
 import { insuredName, isOtherName as isOtherPerson, knownName } from '../../people/register/identity.ts'
 import { eachOrder, findBatch } from '../../store/batches.ts'
 import { findLastPayments, hasEarlierPayments, type LastPayment } from '../../store/earlier-payments.ts'
-import { eachPage, importOf, nameBook, type Payment } from '../../store/ledger.ts'
+import { eachPage, hasNameChecks, importOf, nameBook, type Payment } from '../../store/ledger.ts'
 import { findUnusual } from './unusual.ts'
 
 /** A payment as the second person sees it before the approval. */
@@ -35,6 +35,7 @@ export interface View {
   earlierNumbers?: ReadonlyMap<string, string> | undefined
 }
 
+const LISTED_COLUMNS = 'row, person, name, destination, bank, amount'
 const HEIR = 'heir of'
 const UNUSUAL = 'unusual amount'
 const TYPED_URGENCY = Number.MAX_VALUE / 2
@@ -103,13 +104,14 @@ const showNumber = (to: string, isFull: boolean): string => (isFull && !/^cash/i
 
 const showId = (person: string, view: View | undefined): string => (view?.masksIds ? maskId(person) : person)
 
-/** The payments of an import beside what was approved before. A new number can be a correction, or somebody else's. */
-export function* listImport(
-  store: Store,
-  number: number,
-  view?: View,
-  columns = '*',
-): Generator<Listed & { payment: Payment; urgency: number }> {
+/** How the approver sees a payee. */
+const showPayee = ({ person, name, destination }: Payment, view: View | undefined): Pick<Listed, 'name' | 'to'> => ({
+  name: name || showId(person, view),
+  to: showNumber(destination, view?.showsNumbers === true),
+})
+
+/** Compares the payments of an import with what was approved before. A new number can be a correction, or somebody else's. */
+function openComparison(store: Store, number: number, view: View | undefined) {
   const hasEarlier = hasEarlierPayments(store, number)
   const { currency, approvedAt } = importOf(store, number)
   // Orders take their numbers from the register.
@@ -118,8 +120,8 @@ export function* listImport(
   const isFull = view?.showsNumbers === true
   const promised = findPromisedRows(store, number)
   const unusual = findUnusual(store, number).amounts
-  for (const [payment, before] of withLastPayments(store, number, { columns, hasEarlier })) {
-    const { row, person, name, destination, amount } = payment
+  function describe(payment: Payment, before: LastPayment | undefined): { change: string; urgency: number } {
+    const { row, person, destination, amount } = payment
     let { change, urgency } = before
       ? compare(payment, currency, before, { isFull, isPromised: promised.has(row) })
       : { change: hasEarlier ? 'new' : '', urgency: 0 }
@@ -138,17 +140,35 @@ export function* listImport(
       change = change ? `${change}; ${UNUSUAL}` : UNUSUAL
       urgency = Math.max(urgency, TYPED_URGENCY / 2)
     }
-    const to = showNumber(destination, isFull)
-    const rank = view?.typed.has(row) ? Math.max(urgency, TYPED_URGENCY) : urgency
-    yield { row, name: name || showId(person, view), to, amount, change, payment, urgency: rank }
+    return { change, urgency: view?.typed.has(row) ? Math.max(urgency, TYPED_URGENCY) : urgency }
+  }
+  return {
+    /** Whether the ledger knows of any payee. If not, a change follows from the row and the amount alone. */
+    knowsPayees: Boolean(hasEarlier || findInsured || accounts?.size || view?.earlierNumbers?.size),
+    *eachChange(columns: string): Generator<{ payment: Payment; change: string; urgency: number }> {
+      for (const [payment, before] of withLastPayments(store, number, { columns, hasEarlier }))
+        yield { payment, ...describe(payment, before) }
+    },
   }
 }
 
+/** The payments of an import beside what was approved before. */
+export function* listImport(store: Store, number: number, view?: View): Generator<Listed & { payment: Payment }> {
+  for (const { payment, change } of openComparison(store, number, view).eachChange('*'))
+    yield { row: payment.row, ...showPayee(payment, view), amount: payment.amount, change, payment }
+}
+
 const isHeir = ({ change }: Pick<Listed, 'change'>): boolean => change.startsWith(HEIR)
-export const isWarning = ({ change }: Listed): boolean =>
+export const isWarning = ({ change }: Pick<Listed, 'change'>): boolean =>
   change.startsWith('another') || change.endsWith(UNUSUAL) || isHeir({ change })
 export const hasOtherAmount = ({ change }: Pick<Listed, 'change'>): boolean => change.includes('another amount')
 export const hasOtherPayee = ({ change }: Pick<Listed, 'change'>): boolean => /another (number|name)/.test(change)
+
+function readRows(store: Store, number: number, rows: readonly number[]): Map<number, Payment> {
+  const sql = `SELECT ${LISTED_COLUMNS} FROM payments WHERE import = ? AND row IN (${rows.join(', ')})`
+  const payments = rows.length === 0 ? [] : store.all<Payment>(sql, number)
+  return new Map(payments.map(payment => [payment.row, payment]))
+}
 
 /**
  * The list for the second person: payments with a changed number, amount or name come first, because they need it most.
@@ -158,28 +178,31 @@ export const hasOtherPayee = ({ change }: Pick<Listed, 'change'>): boolean => /a
 export function overviewOf(store: Store, number: number, maxShown: number, offset = 0, view?: View) {
   const nameOf = nameBook(store)
   const end = offset + maxShown
-  let first: { one: Listed; urgency: number }[] = []
+  let first: { payment: Payment; change: string; urgency: number }[] = []
   const trim = () => first.sort((a, b) => b.urgency - a.urgency).slice(0, end)
   const results: (NameResult | undefined)[] = []
   let [total, people, warnings, otherPayees, otherAmounts, heirs] = [0n, 0, 0, 0, 0, 0]
-  for (const { payment, urgency, ...one } of listImport(
-    store,
-    number,
-    view,
-    'row, person, name, destination, bank, amount',
-  )) {
+  const { knowsPayees, eachChange } = openComparison(store, number, view)
+  // Decrypting is most of the work. Payees who are compared with nothing are read only if they are shown.
+  const readsPayees = knowsPayees || hasNameChecks(store)
+  for (const one of eachChange(readsPayees ? LISTED_COLUMNS : "row, amount, '' AS person")) {
+    const { payment } = one
     people++
-    total += BigInt(one.amount)
+    total += BigInt(payment.amount)
     results.push(nameOf(payment)?.result)
     if (isWarning(one)) warnings++
     if (hasOtherPayee(one)) otherPayees++
     if (hasOtherAmount(one)) otherAmounts++
     if (isHeir(one)) heirs++
-    if (first.push({ one, urgency }) > 2 * end) first = trim()
+    if (first.push(one) > 2 * end) first = trim()
   }
-  const list = trim()
-    .slice(offset)
-    .map(({ one }) => one)
+  const shown = trim().slice(offset)
+  const rows = shown.map(({ payment }) => payment.row)
+  const payees = readsPayees ? undefined : readRows(store, number, rows)
+  const list = shown.map(({ payment, change }): Listed => {
+    const { row, amount } = payment
+    return { row, ...showPayee(payees?.get(row) ?? payment, view), amount, change }
+  })
   const { currency } = importOf(store, number)
   return {
     people,

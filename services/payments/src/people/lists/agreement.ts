@@ -1,10 +1,10 @@
 import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
-import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { findCurrencies, isWord, readCurrency, splitAmount } from '../../formats/currency-signs.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 import { readCountry } from './countries.ts'
 import type { Header } from './header.ts'
+import { readListRecords } from './records.ts'
 
 /* INV-PAY-60: a list that names another currency or country than the template is not imported. */
 
@@ -49,7 +49,7 @@ export function requireCodesAgree(text: string, header: Header, template: Templa
   const columns = new Map<number, { code: string; line: number } | null>()
   for (const place of header.names.keys()) if (!used.has(place)) columns.set(place, null)
   if (columns.size === 0) return
-  readRecords(text, header, (fields, line) => {
+  readListRecords(text, header, (fields, line) => {
     if (line === header.headerLine) return
     for (const [place, other] of columns) {
       const code = fields[place]?.trim().toUpperCase() ?? ''

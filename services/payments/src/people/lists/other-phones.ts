@@ -1,8 +1,8 @@
 import { readPhone } from '@nexus/kit/destination'
-import { readRecords } from '@nexus/kit/tables/records'
 import { latinDigits, plainWords } from '../../formats/letters.ts'
 import { isBank, paysPhones, type Template } from '../../formats/template.ts'
 import type { Header } from './header.ts'
+import { readListRecords } from './records.ts'
 
 /** Whether a header speaks of the number that takes money. */
 export const isForPayment = (header: string): boolean =>
@@ -24,7 +24,7 @@ export function findOtherPhones(text: string, header: Header, template: Template
     return found && 'to' in found ? found.to : null
   }
   const found: string[] = []
-  readRecords(text, header, (fields, line) => {
+  readListRecords(text, header, (fields, line) => {
     if (line <= headerLine) return
     for (const place of open) {
       const other = read(fields[place])

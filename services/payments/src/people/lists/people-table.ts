@@ -5,13 +5,14 @@ import { hasExtraCells, tidy, visitRows } from '@nexus/kit/tables/list'
 import { createSplitCheck, SPLIT_AMOUNT } from '@nexus/kit/tables/list-amounts'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { recordsBelow, textTable } from '@nexus/kit/tables/table'
+import { recordsBelow } from '@nexus/kit/tables/table'
 import { withoutDirection } from '@nexus/kit/tables/words'
 import { latinDigits, plainWords } from '../../formats/letters.ts'
 import { phoneId } from '../../formats/same-person.ts'
 import { isBank, paysPhones, type Template } from '../../formats/template.ts'
 import type { Column } from './columns.ts'
 import { type Header, hasNoIds, NAME_PARTS } from './header.ts'
+import { listTable } from './records.ts'
 import { explain, openStatusCheck } from './review.ts'
 import { requireSettled } from './settle-columns.ts'
 import type { ListSheet } from './sheets.ts'
@@ -98,7 +99,7 @@ export function readTable(
   const { places } = header
   const corrections = Map.groupBy(choices.corrections ?? [], ({ row }) => row)
   const leftOut = new Set(choices.leftOut)
-  const eachRecord = recordsBelow(textTable(text), header)
+  const eachRecord = recordsBelow(listTable(text), header)
   const statuses = openStatusCheck(header, eachRecord)
   /** The columns that have said something of a row. */
   const remarked = new Set<string>()
@@ -142,7 +143,7 @@ export function readTable(
   }
   const eachRow = (isChanged: boolean) => (visit: (row: TableRow) => void) => {
     const findHeading = header.mapping.status === '' ? undefined : followHeadings(text, header)
-    visitRows(textTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
+    visitRows(listTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
       // A heading that the officer has left out still holds the rows below it.
       const heading = findHeading?.(record, row)
       if (isChanged && leftOut.has(row)) return

@@ -2,12 +2,13 @@
 import { headerWith, labelOf } from '@nexus/kit/tables/header-words'
 import { describeRivals, findRivals, type Rival, type RoleColumn } from '@nexus/kit/tables/rival-columns'
 import { isAboutRelative } from '@nexus/kit/tables/status-words'
-import { recordsBelow, textTable } from '@nexus/kit/tables/table'
+import { recordsBelow } from '@nexus/kit/tables/table'
 import { findCurrencies } from '../../formats/currency-signs.ts'
 import { isBank, paysCash, paysPhones, type Template } from '../../formats/template.ts'
 import { isAboutOtherPerson } from './columns.ts'
 import type { Header } from './header.ts'
 import { findOtherPhones, isForPayment } from './other-phones.ts'
+import { listTable } from './records.ts'
 import { openStatusCheck } from './review.ts'
 
 const namesSecondNumber = headerWith('contact, other, second, secondary, backup, emergency, alt, old, previous, id')
@@ -36,7 +37,7 @@ function findNumbers(text: string, header: Header, template: Template): Rival[] 
   const read = (cell = '') => cell.replace(/\W/g, '')
   if (open.length > 1 || open[0] !== readPlace)
     recordsBelow(
-      textTable(text),
+      listTable(text),
       header,
     )(fields => {
       for (const place of open)
@@ -48,7 +49,7 @@ function findNumbers(text: string, header: Header, template: Template): Rival[] 
 /** @returns null if no column is doubtful */
 export function findDoubtfulColumns(text: string, header: Header, template: Template, isAmountGuessed = false) {
   const { names, places, mapping, harmless } = header
-  const eachRecord = recordsBelow(textTable(text), header)
+  const eachRecord = recordsBelow(listTable(text), header)
   const [amountPlace] = places.amount
   const roles: RoleColumn[] = []
   if (amountPlace !== undefined && (mapping.amount === undefined || isAmountGuessed))

@@ -1,12 +1,12 @@
-import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt } from '@nexus/kit/tables/refusal'
-import { recordsBelow, textTable } from '@nexus/kit/tables/table'
+import { recordsBelow } from '@nexus/kit/tables/table'
 import { wordSet } from '@nexus/kit/tables/words'
 import { latinDigits } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 import { type Column, columnsOf, resembles, usualHeader, wordOf } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
 import { type FieldChoice, Question } from './question.ts'
+import { listTable, readListRecords } from './records.ts'
 import { findDoubtfulColumns } from './rivals.ts'
 
 const MAX_SAMPLES = 3
@@ -169,7 +169,7 @@ function isRowNumber(text: string, header: Header): boolean {
   if (!namesRowNumber((header.names[place] ?? '').replace('°', ''))) return false
   let [count, isRunning] = [0, true]
   recordsBelow(
-    textTable(text),
+    listTable(text),
     header,
   )(fields => {
     const number = Number.parseInt(latinDigits(fields[place] ?? ''), 10)
@@ -180,7 +180,7 @@ function isRowNumber(text: string, header: Header): boolean {
 
 function hasCell(text: string, header: Header, place: number, pattern: RegExp): boolean {
   let isFound = false
-  readRecords(text, header, (fields, line) => {
+  readListRecords(text, header, (fields, line) => {
     isFound ||= line > header.headerLine && pattern.test(latinDigits(fields[place] ?? '').trim())
   })
   return isFound
@@ -188,7 +188,7 @@ function hasCell(text: string, header: Header, place: number, pattern: RegExp): 
 
 function sampleColumns(text: string, header: Header): { name: string; samples: string[] }[] {
   const columns = header.names.map(name => ({ name, samples: [] as string[] }))
-  readRecords(text, header, (fields, line) => {
+  readListRecords(text, header, (fields, line) => {
     if (line === header.headerLine) return
     for (const [place, { samples }] of columns.entries()) {
       if (samples.length === MAX_SAMPLES) continue

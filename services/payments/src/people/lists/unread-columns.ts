@@ -1,8 +1,8 @@
-import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt } from '@nexus/kit/tables/refusal'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Template } from '../../formats/template.ts'
 import { type Header, NAME_PARTS } from './header.ts'
+import { readListRecords } from './records.ts'
 import { usedColumns } from './settle-columns.ts'
 
 /** What Kobo and ODK add to each submission. */
@@ -27,7 +27,7 @@ export function warnOfUnread(
     ...names.keys().filter(place => METADATA.test(names[place] ?? '')),
   ])
   const unread = new Set<number>()
-  readRecords(text, header, (fields, line) => {
+  readListRecords(text, header, (fields, line) => {
     if (line <= headerLine) return
     for (let place = 0; place < fields.length; place++)
       if (!known.has(place) && fields[place]?.trim()) unread.add(place)
