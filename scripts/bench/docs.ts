@@ -216,7 +216,7 @@ npm run bench -- --beside CHECKOUT tour   # prints one group of rows, on any mac
 npm run bench -- --small                  # tries every row on a small input
 \`\`\`
 
-\`CHECKOUT\` is a clone of a release in which \`npm ci\` has run. It does the same work in the same run, and the last column divides by its processor time, disk or requests. An unknown name of a group lists them all.
+\`CHECKOUT\` is a clone of a release in which \`npm ci\` has run. It does the same work in the same run, and the last column divides by its processor time, disk or requests. An empty cell was not measured beside it. An unknown name of a group lists them all.
 
 ${table(['What a user does', 'Nexus', 'Peer', `Nexus ÷ ${rates.release ?? 'release'}`], rates.rows)}
 
@@ -225,6 +225,7 @@ ${table(['What a user does', 'Nexus', 'Peer', `Nexus ÷ ${rates.release ?? 'rele
 - \`cover new\` spends about two thirds of its time in the reader \`series\`, on the source's JSON. \`cover pool\` spends under a tenth on reading, and most on prices, documents and its start.
 - The ledger of the payments is encrypted. Of the time for 60,000 payments, about a fifth each goes to the cipher, to SQLite and to the start of three commands, and a tenth to reading the list.
 - A command's start is mostly the running of modules: \`nexus pool\` builds the schemas and actions of all its subcommands.
+- Before its first page, \`nexus up --play\` deploys a network, hands it over to the seats, opens a rail and pays a past season, with the real services. Built pages save none of that work.
 - The rows of a feed come from a real node, and count the requests of its observatory and operators together.
 - The slow phone is Chromium with an empty cache, 400 kbit/s, 400 ms of latency and a quarter of the processor. Its times are medians of three visits.
 
