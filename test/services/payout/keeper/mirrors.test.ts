@@ -19,7 +19,16 @@ import { chainSchema } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import type { Wallet } from 'ethers'
 import { network } from 'hardhat'
-import { AWAY, FEE, FEED, MAX_AGE, mirrorWorld, readEntry } from '../../../contracts/evidence/mirror-world.ts'
+import {
+  AWAY,
+  alter,
+  FEE,
+  FEED,
+  HOME,
+  MAX_AGE,
+  mirrorWorld,
+  readEntry,
+} from '../../../contracts/evidence/mirror-world.ts'
 import { CHALLENGE, DAY, ethers, HOUR, networkHelpers, operatorsOf, State } from '../../../contracts/evidence/world.ts'
 import { eventually } from '../../../support/process.ts'
 import { useKeeper } from './running.ts'
@@ -213,6 +222,28 @@ describe('the services of a mirror', () => {
     await w.accepted(4)
     expect(await w.mirror.stateOf(packs[2] as string)).to.equal(State.void)
     await soon('the records', async () => (await w.feed.roundCount()) === 2n)
+  })
+
+  it("holds evidence behind a backlog, retracts a stranger's entry at once, and tells of a forged retraction", async () => {
+    const w = await twoChains()
+    const packs: string[] = []
+    for (let n = 0; n < 33; n++) packs.push(await w.measure(-n, 1n))
+    await time.increase(CHALLENGE)
+    for (const aepId of packs.slice(0, 31)) await w.outbox.send(aepId, { value: FEE })
+    await start(w)
+    await w.sent(32)
+    await keeper.settled()
+    await w.findFalse(packs[0] as string)
+    await w.sent(33)
+    await keeper.settled()
+    const last = (await w.entries()).slice(31)
+    expect(last.map(body => readEntry(body).aepId)).to.deep.equal([packs[31], packs[0]])
+    expect(await feesOf(w)).to.equal(33n * FEE)
+
+    const types = ['uint8', 'uint32', 'uint32', 'uint256', 'uint32', 'uint256', 'bytes']
+    const forged = [3, 2 ** 31, HOME, w.outbox.target, AWAY, w.mirror.target, alter(last[1] as string, { number: 99 })]
+    await w.mailbox.process('0x', ethers.solidityPacked(types, forged))
+    await alarmWith('mirror-stalled', /the bridge has delivered a retraction with the number 99, .* only 33 entries/)
   })
 
   it('works at home while the second chain is dead, and tells of that and of an empty account there', async () => {
