@@ -221,8 +221,8 @@ npm run bench -- --small                  # tries every row on a small input
 ${table(['What a user does', 'Nexus', 'Peer', `Nexus ÷ ${rates.release ?? 'release'}`], rates.rows)}
 
 - Times are of whole commands on made-up data, and memory is the peak.
-- The script for [pandas](../../scripts/bench/portfolio.py) must find the same expected losses. Nexus also checks each station, fits a trend and a distribution, and writes a report. Reading the rows takes about a third of its time, and a table is scanned once for each variable.
-- \`cover new\` spends about two thirds of its time in the reader \`series\`, on the source's JSON. \`cover pool\` spends under a tenth on reading, and most on prices, documents and its start.
+- The script for [pandas](../../scripts/bench/portfolio.py) must find the same expected losses. Nexus also checks each station, fits a trend and a distribution, and writes a report, and so it takes longer. About a quarter of its processor time is V8's compiling and collecting in other threads. Of the rest, for total rain, the sealed reader takes about a quarter. A tenth each goes to hashing and splitting the file, to the range and the fitted loss, to the index and its means for gaps, and to the start. Degree days take longer, because the reader runs once for each variable.
+- \`cover new\` spends about two thirds of its time in the reader \`series\`, on the source's JSON, and a tenth on its garbage. That released reader reads each answer once, so only a new version of it can save much more. \`cover pool\` spends under a tenth on reading, and most on prices, documents and its start.
 - The ledger of the payments is encrypted. Of the time for 60,000 payments, about a fifth each goes to the cipher, to SQLite and to the start of three commands, and a tenth to reading the list.
 - A command's start is mostly the running of modules: \`nexus pool\` builds the schemas and actions of all its subcommands.
 - Before its first page, \`nexus up --play\` deploys a network, hands it over to the seats, opens a rail and pays a past season, with the real services. Built pages save none of that work.
