@@ -86,7 +86,7 @@ describe('a payout on an index over rails', () => {
     )
   })
 
-  it('fails if the index did not wait for a member', async () => {
+  it('fails if the index did not wait for a member (deep)', async () => {
     await expectRefused(await payOn(region.earlyId), /anchored too early: .*member c /)
   })
 
@@ -103,7 +103,7 @@ describe('a payout on an index over rails', () => {
     ],
     ['a member that consented is dropped', () => ({ c: [] }), /member c is left out, but its rail had consented/],
     [
-      'a revised pack, and a rail that has left, are counted',
+      'a revised pack, and a rail that has left, are counted (deep)',
       ({ tables, revised, ofLakes }) => ({ a: [revised.replace('90.0', '20.5'), ...tables.a.slice(1)], d: ofLakes }),
       /member a has .* for 2012-03-01, but .*member d is counted, but its rail had not consented/,
     ],
@@ -113,7 +113,7 @@ describe('a payout on an index over rails', () => {
       await expectRefused(await payOn((await region.anchorIndex(change(region))).aepId), cause)
     })
 
-  it('stands when an input becomes void later, and names it', async () => {
+  it('stands when an input becomes void later, and names it (deep)', async () => {
     const { world, tables, packOf, aepId } = region
     const voided = packOf(tables.c[0])
     await region.voidRow(tables.c[0])
