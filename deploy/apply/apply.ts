@@ -54,6 +54,7 @@ import {
   planRailFactoryManifest,
   planRailFactoryRole,
 } from './steps/rail-factory.ts'
+import { planRailFeeds } from './steps/rail-feeds.ts'
 import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
 import { planSafes } from './steps/safes.ts'
@@ -114,6 +115,7 @@ const networkSteps: readonly Step[] = [
   inEachGeneration(planFeeds),
   inEachGeneration(planMirrors),
   async world => planRailSources(world),
+  inEachGeneration(planRailFeeds),
   withNode(inEachGeneration(planServices)),
   planNode,
   planSecrets,

@@ -2,6 +2,7 @@
 
 import { manifestSchema } from '@nexus/chain/manifest'
 import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
+import { railFeedSchema } from '@nexus/evidence/scope/repeats'
 import { REVOKED_FOLDER } from '@nexus/runtime/backup/plan'
 import { address } from '@nexus/runtime/service/config'
 import { z } from 'zod'
@@ -58,6 +59,8 @@ const lockSchema = z.strictObject({
   endedFeeds: z.array(address).optional(),
   /** What operators read for rails. It stays when a rail's request changes, because sold covers need it. */
   railSources: sourcesSchema.unwrap().optional(),
+  /** The signals that rails publish. They stay too, because a regional rail may have sold covers on them. */
+  railFeeds: z.record(z.string(), railFeedSchema).optional(),
   /** The version of the site's pages. */
   pages: z.string().optional(),
   /** By topic: what the written calls are for, and until when they can be executed. */

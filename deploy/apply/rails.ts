@@ -1,7 +1,9 @@
 /** What rails ask of a network's services. A request counts once the admin lists its file under `rails`. */
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { MAX_ENTRIES } from '@nexus/cover/playbooks/schema'
 import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
+import { railFeedSchema } from '@nexus/evidence/scope/repeats'
 import { inputError } from '@nexus/kit/errors'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { address, readConfig } from '@nexus/runtime/service/config'
@@ -33,11 +35,15 @@ const requestSchema = z.strictObject({
   ...sourceRequestSchema.shape,
   offers: z.array(offer.omit({ rate: true, ofRail: true })),
   registers: z.array(address),
+  feeds: z
+    .array(railFeedSchema.omit({ firstDay: true }))
+    .max(MAX_ENTRIES)
+    .default([]),
 })
 export type RailRequest = z.input<typeof requestSchema>
 type Request = z.output<typeof requestSchema>
 
-const readRequests = ({ rails = [] }: NetworkFile, fileName: string) =>
+export const readRequests = ({ rails = [] }: NetworkFile, fileName: string) =>
   rails.map(name => ({ name, ...readConfig(path.resolve(path.dirname(fileName), name), requestSchema) }))
 
 export const readWrittenSources = (fileName: string) => sourcesSchema.parse(readSettings(fileName)['sources'])

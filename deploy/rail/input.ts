@@ -28,6 +28,7 @@ import { type Address, type Hex, keccak256, zeroAddress } from 'viem'
 import { z } from 'zod'
 import { type LockedFolder, openLockedFolder, ownedSchema } from '../engine/folder.ts'
 import { listSecretPlaces } from '../engine/secrets.ts'
+import { pinMembers } from './index-members.ts'
 import { withIds } from './names.ts'
 
 export interface RailDeps extends CharterDeps {
@@ -99,7 +100,7 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
   const { book, notes, warnings } = await loadPlaybooks(
     network,
     catalogue,
-    hasProgramme ? file : { ...file, packs: [] },
+    hasProgramme ? { ...file, signals: await pinMembers(network, catalogue, file.signals) } : { ...file, packs: [] },
   )
   const problems = checkProgramme(file, book)
   if (problems.length > 0) throw badRail(fileName, ...problems)

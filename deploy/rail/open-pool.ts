@@ -11,6 +11,7 @@ import { listSignalNames } from '@nexus/cover/playbooks/schema'
 import { datasetOf, findSignal } from '@nexus/cover/playbooks/signal'
 import { createProgramme } from '@nexus/cover/programme/programme'
 import { defaultAccess } from '@nexus/cover/rehearsal/access'
+import { EVIDENCE_DATASET } from '@nexus/evidence/indices/pin'
 import { listDatasets } from '@nexus/evidence/packs/feed-sources'
 import { waitingDaysWith } from '@nexus/governance/rail/file/ceding'
 import { sum } from '@nexus/kit/bigint'
@@ -47,6 +48,8 @@ export async function openPool(world: RailWorld, pool: RailPool, treasury: Addre
   /** Each signal is rehearsed where operators will read it. A source that is null is not rehearsed. */
   async function prepare({ withGauges }: { withGauges: boolean }) {
     const places = signals.flatMap(signal => {
+      // No member has consented to a past window.
+      if (signal.evidence) return [[EVIDENCE_DATASET, null]]
       const place = paysOnGauges(signal) ? (withGauges && signal.receivers) || null : signal.url
       return place === undefined ? [] : [[signal.feed ? `${signal.feed.source}` : datasetOf(signal), place]]
     })

@@ -18,6 +18,7 @@ import { compilePublishers } from '@nexus/cover/playbooks/publishers'
 import { firstSignal, listPlaybooks, type PlaybookOf } from '@nexus/cover/playbooks/schema'
 import { compileStages, hasForecast } from '@nexus/cover/playbooks/stages'
 import { type MovedDesign, moveTrigger } from '@nexus/cover/resilience/trigger'
+import { earliestSaleAt } from '@nexus/cover/sale/index-consent'
 import { decodeDocument } from '@nexus/cover/terms/offer-document'
 import { waitingDaysWith } from '@nexus/governance/rail/file/ceding'
 import { listProtections } from '@nexus/governance/rail/file/projects'
@@ -202,9 +203,17 @@ async function readCover(
   )
   const salesEndAt =
     (Math.min(...seasons.map(({ first }) => first)) - waitingDaysWith(settings.cede, settings.waitingDays)) * DAY
-  const startsAt = readSalesFrom(state, name, settings, salesEndAt) ?? salesEndAt - DEFAULT_SALES_SECONDS
+  const { indexPin } = written
+  const earliest = indexPin ? earliestSaleAt(Math.max(...seasons.map(({ first }) => first)) * DAY, indexPin) : 0
+  const startsAt =
+    readSalesFrom(state, name, settings, salesEndAt) ?? Math.max(earliest, salesEndAt - DEFAULT_SALES_SECONDS)
   const { subsidyPercent } = playbook
   const refuse = (problem: string) => badRail(fileName, `pools.${name}.${problem}`)
+  if (startsAt < earliest || earliest >= salesEndAt)
+    throw badRail(
+      fileName,
+      `playbooks.${name}: a member could leave its index until ${formatUtcSeconds(earliest)}, so nothing can be sold before: raise its "noticeDays"${earliest < salesEndAt ? `, or write a later pools.${name}.salesFrom` : ''}`,
+    )
   if (subsidyPercent > 0 && settings.subsidy === undefined)
     throw refuse(
       `subsidy is missing: write the most that the treasury pays for its ${subsidyPercent} % of the premiums`,

@@ -2,7 +2,9 @@ import type { RailStep } from './step.ts'
 import { planCeding } from './steps/ceding.ts'
 import { planCollecting } from './steps/collecting.ts'
 import { planDividends, planProjects } from './steps/dividend.ts'
+import { planFeeds } from './steps/feeds.ts'
 import { planAdoption, planDocuments } from './steps/file.ts'
+import { planIndices } from './steps/indices.ts'
 import { planMembers } from './steps/members.ts'
 import { planModels, planOpening } from './steps/opening.ts'
 import { planPayees } from './steps/payees.ts'
@@ -25,7 +27,9 @@ export const railSteps: readonly RailStep[] = [
   planRules,
   planEnabling,
   planMembers,
+  planFeeds,
   planPools,
+  planIndices,
   planPayees,
   planResults,
   planRound,

@@ -75,6 +75,8 @@ export function BuyWithTokens({ cover, proposed, allowUnmeasured, changed }: Buy
       'bad-amount': soldOut,
       'pack-suspended': () => money.say('buy.not-now'),
       'author-unpaid': () => money.say('buy.not-now'),
+      'member-absent': () => say('sale.member-absent'),
+      'before-notice': () => say('sale.before-notice'),
       'not-measured': () => say('sale.not-measured'),
       'measurement-unchecked': () => say('sale.measurement-unchecked'),
       'feed-capped': () => say('sale.feed-capped'),

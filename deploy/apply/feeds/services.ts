@@ -6,9 +6,11 @@ import { mergeSettings, readPath } from '../overlay.ts'
 import type { NetworkFile } from '../schema.ts'
 import { readPresent, type Service } from '../service.ts'
 import type { World } from '../world.ts'
+import { isRetired } from './generation.ts'
 
 /** Your own operators agree to each feed. */
-export function describeRepeats({ file, folder }: World) {
+export function describeRepeats(world: World) {
+  const { file, folder } = world
   const all = Object.entries(folder.lock.feeds ?? {}).map(([name, { request, valueSecured }]) => {
     const { login, loginFile } = file.feeds?.[name] ?? {}
     const agreed = toRepeatSettings(request)
@@ -19,8 +21,9 @@ export function describeRepeats({ file, folder }: World) {
     return { ...settings, sources: { ...settings.sources, [settings.dataset]: access } }
   })
   const sources: NetworkFile['sources'] = Object.fromEntries(all.flatMap(one => Object.entries(one.sources)))
-  const repeats = Object.fromEntries(all.map(one => [one.dataset, one.repeat]))
-  return { sources, scope: all.length > 0 ? { repeats } : undefined }
+  const ofRails = folder.lock.railFeeds && !isRetired(world) ? folder.lock.railFeeds : {}
+  const repeats = { ...Object.fromEntries(all.map(one => [one.dataset, one.repeat])), ...ofRails }
+  return { sources, scope: Object.keys(repeats).length > 0 ? { repeats } : undefined }
 }
 
 /** The keeper goes on with the contracts that it has: a person may have added them, and a removed feed has rounds left to record. */

@@ -17,6 +17,7 @@ import { planRemoval } from '../../engine/files.ts'
 import { locateAggregator } from '../feeds/aggregator.ts'
 import type { CompiledFeed } from '../feeds/compile.ts'
 import { estimateYearlyMegabytes } from '../feeds/disk.ts'
+import { isRetired, writesSite } from '../feeds/generation.ts'
 import { listKeyProblems } from '../feeds/keys.ts'
 import { type FeedEntry, fixedFields, type LockedFeed } from '../feeds/schema.ts'
 import { names, openFolder, toJson } from '../folder.ts'
@@ -31,14 +32,9 @@ const FEED_GAS = 2_500_000n
 
 const requestPath = (name: string): string => `${names.published}/feeds/${name}.json`
 
-/** All generations share the site, which has the feeds of the newest. */
-const writesSite = ({ hasNode, manifest, newest = manifest }: World): boolean =>
-  hasNode && generationOf(manifest) === generationOf(newest)
-
 export const planFeeds: Step = async world => {
-  const { file, folder, manifest } = world
-  // New evidence would keep a retired committee at work for ever.
-  const entries = file.generations?.[generationOf(manifest)]?.retired ? {} : (file.feeds ?? {})
+  const { file, folder } = world
+  const entries = isRetired(world) ? {} : (file.feeds ?? {})
   const locked = new Map(Object.entries(folder.lock.feeds ?? {}))
   refuseKeys(world, entries)
   const items: Item[] = []

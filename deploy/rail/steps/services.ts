@@ -21,6 +21,7 @@ import { readPoolSources, requestSources } from '../services/sources.ts'
 import { LOCAL_FILE, planStation } from '../services/station.ts'
 import { fact, type RailItem, type RailStep, shownPath } from '../step.ts'
 import type { RailWorld } from '../world.ts'
+import { readPublished } from './feeds.ts'
 
 const REQUEST_FILE = 'rail.services.json'
 
@@ -78,6 +79,11 @@ async function planRequest(world: RailWorld, book: Playbooks): Promise<RailItem[
   const sold = pools
     .filter(({ kind, settings }) => kind === 'cover' && settings.seller)
     .flatMap(({ name }) => listSeasons(world, name))
+  const feeds = (await readPublished(world, book)).map(({ period, dueAfterDays, feed }) => ({
+    period,
+    dueAfterDays,
+    feed,
+  }))
   const request: RailRequest = {
     version: 1,
     chainId: network.manifest.chainId,
@@ -88,8 +94,9 @@ async function planRequest(world: RailWorld, book: Playbooks): Promise<RailItem[
       pool,
     })),
     registers: round?.register ? [round.register] : [],
+    ...(feeds.length > 0 && { feeds }),
   }
-  if (pools.length + ofPools.length === 0 && !round && !folder.has(REQUEST_FILE)) return []
+  if (pools.length + ofPools.length + feeds.length === 0 && !round && !folder.has(REQUEST_FILE)) return []
   const text = `write ${REQUEST_FILE}; send it to the network's admin, who lists it under "rails" in the network file and applies that`
   return planFile(folder, REQUEST_FILE, toJson(request)).map(change => ({ ...change, text }))
 }

@@ -40,6 +40,7 @@ const UNDECLARED: Record<string, string[]> = {
   'It makes the calls of a proposal, and then shares the planner of `rail.propose`.': [
     ...under('rail', 'propose', 'spend', 'budget', 'fee', 'represent', 'enable', 'disable', 'endorse', 'subsidise'),
     ...under('rail', 'fund-plan', 'facility', 'open-round', 'fund-round', 'review', 'release', 'join'),
+    ...under('rail', 'join-index', 'leave-index'),
   ],
   'It shares the planner of `nvm.pause`, opens a decision through `nvm.open`, or makes the same calls as the admin.': [
     'nvm brake',

@@ -1,16 +1,19 @@
 import { findExcludedCovers } from '@nexus/cover/onchain/pools/excluded-covers'
+import { listDatasets } from '@nexus/evidence/packs/feed-sources'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
-import { disallow, setRepeat, allow as widenScope } from '@nexus/evidence/relayer/operator/allow'
+import { disallow, setRailFeed, setRepeat, allow as widenScope } from '@nexus/evidence/relayer/operator/allow'
 import type { ScheduleConfig } from '@nexus/evidence/scope/config'
 import { describeTolerance, TOLERANCE_MEANING } from '@nexus/evidence/scope/feeds/tolerance'
-import { repeatRequestSchema } from '@nexus/evidence/scope/repeats'
+import { railFeedSchema, repeatRequestSchema } from '@nexus/evidence/scope/repeats'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { feedIdOf } from '@nexus/kit/feed'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { connectChain } from '@nexus/runtime/chain/chain'
 import { readConfig } from '@nexus/runtime/service/config'
 import { poolContractsOf } from '@nexus/runtime/unpaid/config'
+import { z } from 'zod'
 import { action } from '../shared/define.ts'
 import { flag, type Input, optional, optionalList, orName } from '../shared/fields.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
@@ -99,7 +102,24 @@ async function requireNoneExcluded(configFile: string, listed: ScheduleConfig): 
     )
 }
 
-async function runRepeat({ config, json, remove }: Options, file: string): Promise<void> {
+async function runRailFeed({ config, json, remove }: Options, file: string): Promise<void> {
+  const repeat = readConfig(file, railFeedSchema)
+  const { feed, period, firstDay } = repeat
+  const datasets = [...new Set(listDatasets(feed).map(({ dataset }) => dataset))]
+  await setRailFeed(config, repeat, !remove)
+  emit(json === true, { feedId: feedIdOf(feed), datasets, period, firstDay, agreed: !remove }, () =>
+    rows(`${config} is changed. Restart the relayer and its observatory.`, [
+      ['feed', feedIdOf(feed)],
+      ['sources', `${datasets.join(', ')}, where you have allowed them`],
+      ['measured', remove ? 'no longer' : `each ${period} from ${firstDay}`],
+    ]),
+  )
+}
+
+async function runRepeat(options: Options, file: string): Promise<void> {
+  const { config, json, remove } = options
+  // A rail's feed brings no address of its own.
+  if (!('url' in readConfig(file, z.looseObject({})))) return runRailFeed(options, file)
   const request = readConfig(file, repeatRequestSchema)
   const { name, url, otherUrls, period, firstDay, tolerance, feed } = request
   const before = readRelayerConfig(config).scope?.repeats?.[feed.source.dataset]

@@ -49,6 +49,8 @@ export const SUSPENSIONS: Readonly<Record<Suspension, string>> = {
   'sales-ended': 'deposits and sales of all pools have ended permanently',
   'pack-suspended': RULES['pack-suspended'].summary,
   'author-unpaid': RULES['author-unpaid'].summary,
+  'member-absent': RULES['member-absent'].summary,
+  'before-notice': RULES['before-notice'].summary,
 }
 
 export const subsidyText = ({ sponsor, bps, seller, budgetAssets }: Subsidy, asset: Asset): string =>

@@ -30,6 +30,7 @@ import {
 import { parseJson } from '../shared/files.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { againOption, readTableOptions, tableOptions } from '../shared/payees.ts'
+import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { byAnyone, railIn, railOptions, readProposalReference, textOf } from './options.ts'
@@ -38,6 +39,7 @@ import { readSignalWarning } from './signals.ts'
 
 const POOL = '0x5d1e8c07b94a2f63e0d7c5b81a3f96e24c0b7d58f1a9e3c62b04d7f85a1c0000'
 const COVER = `${POOL.slice(0, -1)}2`
+const INDEX = '0x3c7b91e04a6d2f58b1c09e7a43d6f825b0e19c4a7d3f6b82e5a01c9d47f3b6e8'
 
 type Warn = (message: string) => void
 
@@ -137,6 +139,28 @@ const represent = proposal({
     const { proposalId } = await readProposalReference(network, other, named)
     return { kind: 'voteInRail', railId, proposalId, support }
   },
+})
+
+const indexArgument = required('feed', "ID of the index's feed, as the regional rail's plan shows it", text =>
+  parseHash(text, 'feed ID'),
+)
+
+const joinIndex = proposal({
+  description:
+    'Propose that a rail joins an index over rails. It needs the consent of the seats (or of the admin, where there are none).',
+  example: `${INDEX} --rail 1 --description "The regional fund covers our farmers"`,
+  args: { feed: indexArgument },
+  options: {},
+  toAction: async ({ feed: feedId }) => ({ kind: 'joinIndex', feedId }),
+})
+
+const leaveIndex = proposal({
+  description:
+    "Propose that a rail leaves an index over rails. The members decide that alone, and the index's notice then begins.",
+  example: `${INDEX} --rail 1 --description "We have a fund of our own"`,
+  args: { feed: indexArgument },
+  options: {},
+  toAction: async ({ feed: feedId }) => ({ kind: 'leaveIndex', feedId }),
 })
 
 function parseDays(text: string): number {
@@ -330,6 +354,8 @@ export const actions = {
   budget,
   fee,
   represent,
+  'join-index': joinIndex,
+  'leave-index': leaveIndex,
   enable,
   disable,
   endorse,

@@ -45,15 +45,18 @@ export function narrowGrid(grid: GridOrigin, name: unknown): GridOrigin {
   return { ...grid, places: place ? [place] : [] }
 }
 
+/** What a back-test says of the data that it has read. */
+type Measured = Pick<Report, 'design' | 'source' | 'station' | 'fallback'> & { code: Pick<Report['code'], 'options'> }
+
 /** The grid of a back-test, with its one place. Null if operators measure with something else. */
-export function gridOfReport({ design, station, code: { options } }: Report): GridOrigin | null {
+export function gridOfReport({ design, station, code: { options } }: Measured): GridOrigin | null {
   if (design.grid === undefined || design.gauges !== null || design.written.feed !== undefined) return null
   const inCondition = /(?:^|;) *place *= *([^;]+)/i.exec(`${options['where']}`)?.[1]
   return narrowGrid(design.grid, station ?? (options['station'] || inCondition))
 }
 
 /** The `datasetVersion` of a cover's feed: the edition, and the cells of its history and of its fallback. @throws NexusError `no-cells`, `source-ends` */
-export function editionOfReport(report: Report, { edition, year }: { edition: string; year: number }): string {
+export function editionOfReport(report: Measured, { edition, year }: { edition: string; year: number }): string {
   const { design, source, fallback } = report
   const own = gridOfReport(report)
   const other = design.fallback && fallback?.grid ? fallback.grid : null

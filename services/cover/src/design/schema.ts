@@ -1,3 +1,4 @@
+import { pinSchema } from '@nexus/evidence/indices/pin'
 import { gridOriginSchema } from '@nexus/evidence/packs/grid-origin'
 import { versionsSchema } from '@nexus/evidence/packs/versions'
 import { explainIssues } from '@nexus/kit/issues'
@@ -101,6 +102,8 @@ export const schema = z.strictObject({
   variables: variablesSchema.optional(),
   /** The variables that are not in the design's own history, each with its own. */
   tables: z.record(z.string(), table).optional(),
+  /** The rails whose final evidence its variables are. A rail's plan writes it. */
+  indexPin: pinSchema.optional(),
   gaps: gapsSchema.optional(),
   early: z.boolean().optional(),
   language: languageSchema.optional(),

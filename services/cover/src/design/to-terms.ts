@@ -13,6 +13,7 @@ import type { Report } from '../backtest/report.ts'
 import { seasonDays, seasonText, yearsAfter } from '../backtest/season.ts'
 import { editionForDesign, withDesignPack } from '../marketplace/design.ts'
 import { countsFrom } from '../sale/first-day.ts'
+import { findIndexRecipe } from '../sheet/index-source.ts'
 import { asSold } from '../sheet/long-table.ts'
 import { phaseSource } from '../sheet/sources.ts'
 import { MIN_REPORTING_SECONDS, renderTerms, type TermsDocument, type TermsJson } from '../terms/terms.ts'
@@ -57,7 +58,7 @@ export function createPhaseTerms(catalogue: Catalogue, report: Report, phase: De
         ...feedSource(report, catalogue),
         dataset: design.written.pack?.dataset ?? slug(source.replace(/\.[^.]*$/, '')),
       }),
-    datasetVersion: editionOfReport(report, sale),
+    datasetVersion: findIndexRecipe(design, phase)?.datasetVersion ?? editionOfReport(report, sale),
     decimals: formula.xDecimals,
     uncertainty: design.uncertainty,
   })

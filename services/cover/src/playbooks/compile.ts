@@ -9,6 +9,7 @@ import type { WrittenPlan } from '../plan/schema.ts'
 import { isSheet } from '../sheet/schema.ts'
 import { bindSignals } from './bind-signals.ts'
 import { merge } from './merge.ts'
+import { bindMembers } from './regional-index.ts'
 import {
   firstSignal,
   listPlaybooks,
@@ -69,7 +70,7 @@ export interface DesignContext {
 /** Its files are relative to the rail's file. @throws NexusError `bad-playbook`, `no-stations` */
 export function compileDesign(book: Playbooks, name: string, context: DesignContext): WrittenDesign {
   const playbook = findPlaybook(book, name, 'cover')
-  const { kind: _, title: __, subsidyPercent: ___, signal: ____, ...terms } = playbook
+  const { kind: _, title: __, subsidyPercent: ___, signal: ____, noticeDays: _____, ...terms } = playbook
   const signalName = firstSignal(playbook)
   const signal = findSignal(book, signalName)
   const variables = merge(terms.variables, signal.variables)
@@ -98,9 +99,11 @@ export function compileDesign(book: Playbooks, name: string, context: DesignCont
     }),
     versions: terms.versions ?? (bound.variables ? DESCRIBED_SHEET_VERSIONS : defaultVersions({ ...terms, variables })),
     ...bound,
+    ...bindMembers(book, playbook),
   }
   if (!book.features.fillsGapsAndKnowsWeeks) return design
   if (!isSheet(design)) return { ...design, versions: terms.versions ?? WEEKS_MODEL_VERSIONS }
+  if (design.indexPin) return { ...design, versions: terms.versions ?? WEEKS_SHEET_VERSIONS }
   // The file is compiled without its history. Unlike `maxFilled`, this narrows no long season, and still needs five past ones.
   return { ...design, gaps: { minFilled: 1, ...design.gaps }, versions: terms.versions ?? WEEKS_SHEET_VERSIONS }
 }

@@ -1,5 +1,6 @@
 /** Decides whether a feed reads only the signals of a rail's file. The chain compares models, and one model runs every term sheet. */
 
+import { EVIDENCE_DATASET } from '@nexus/evidence/indices/pin'
 import { toNamedSource } from '@nexus/evidence/marketplace/source'
 import { type FeedDataset, fallbackOf, listDatasets, PLAN } from '@nexus/evidence/packs/feed-sources'
 import type { Datasets } from '@nexus/evidence/packs/named-sources'
@@ -45,6 +46,7 @@ export function listOtherDatasets(deps: SignalDeps, book: Playbooks, feed: FeedS
 function isOfSignal(deps: SignalDeps, signal: UsedSignal, feed: FeedSpec, read: FeedDataset): boolean {
   const { adapter, dataset, options, part } = read
   const { forecast, fallback, gauges } = signal
+  if (signal.evidence) return readsMember(signal, feed, read)
   if (signal.meters) return readsMeter(signal, deps.register, read)
   if (adapter === PLAN) return !!forecast && SELECTORS.every(key => isSame(options[key], forecast.options[key]))
   if (adapter === 'stations')
@@ -65,6 +67,11 @@ function isOfSignal(deps: SignalDeps, signal: UsedSignal, feed: FeedSpec, read: 
   const variable = part ?? wordsIn(feed.model).find(word => Object.hasOwn(USUAL_VARIABLES, word))
   return isOfTable(signal, variable, read)
 }
+
+/** The pin of an index states each member in these words. */
+const readsMember = ({ evidence }: Signal, { datasetVersion }: FeedSpec, { dataset, part }: FeedDataset): boolean =>
+  dataset === EVIDENCE_DATASET &&
+  datasetVersion.includes(`; member=${part} rail=${evidence?.pinned?.timelock} feed=${evidence?.feed} `)
 
 /** Its own variable, and every name in the indexes of its covers. */
 function listNames({ variable, covers }: UsedSignal): string[] {

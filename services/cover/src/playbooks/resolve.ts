@@ -16,6 +16,7 @@ import { isExpression } from '../sheet/schema.ts'
 import { SERIES_INDEX } from '../sheet/series-index.ts'
 import { compileDesign, compileNotice, compilePlan, compileWarning, paysOnGauges } from './compile.ts'
 import { fitToSignals, listNewerFields } from './fit-signals.ts'
+import { requireJointTrigger } from './member-weights.ts'
 import { merge, valueAt } from './merge.ts'
 import { findMeterMistakes, nameMeters } from './meters.ts'
 import { compileResults } from './results.ts'
@@ -91,7 +92,7 @@ export function resolvePlaybooks(
   if (error) throw refuse(explainIssues(error, json))
   const book = { ...data, features }
   requireDescriptions(book)
-  problems.push(...findSharedDatasets(book), ...findMeterMistakes(book))
+  problems.push(...findSharedDatasets(book), ...findMeterMistakes(book), ...findIndexMistakes(book))
   for (const [name, signal] of Object.entries(book.signals))
     if (signal.url && paysOnGauges(signal))
       problems.push(`signals.${name}.url has no effect on gauges: write "receivers"`)
@@ -145,11 +146,29 @@ function findSharedDatasets({ signals }: Playbooks): string[] {
     )
 }
 
+/** Only a cover checks its members' weights and consent. */
+function findIndexMistakes({ signals, playbooks, features }: Playbooks): string[] {
+  const misused = Object.entries(playbooks).flatMap(([name, playbook]) =>
+    playbook.kind !== 'cover' && listSignalNames(playbook).some(signal => lookUp(signals, signal)?.evidence)
+      ? `playbooks.${name}: only a cover can read a member's evidence: give it another signal`
+      : [],
+  )
+  const ofSignals = Object.entries(signals).flatMap(([name, { publish, evidence, meters }]) => {
+    if ((publish ?? evidence) && !features.fillsGapsAndKnowsWeeks)
+      return `signals.${name}.${publish ? 'publish' : 'evidence'} needs "version": ${RAIL_FILE_VERSION}`
+    return publish && (evidence ?? meters)
+      ? `signals.${name}.publish is for gauges, a table or a named source: remove it`
+      : []
+  })
+  return [...misused, ...ofSignals]
+}
+
 const ANY_RAIL = { railName: 'rail', register: zeroAddress, feePercent: 0, chainId: 1, coverId: zeroHash }
 
 function tryDesign(catalogue: Catalogue, written: WrittenDesign): void {
   // The replay reads a table of years for the price, and binds the variables of a term sheet.
   const design = readWritten(catalogue, { ...written, pricing: {} })
+  if (written.indexPin) requireJointTrigger(design)
   if (!design.sheet) feedOfDesign(withDesignPack(catalogue, written.pack), design)
 }
 

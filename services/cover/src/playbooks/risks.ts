@@ -47,7 +47,7 @@ export async function findPlaybookRisks(book: Playbooks, name: string, context: 
       const measured = isOnlyGauges ? undefined : await measureHistory(study)
       if (measured && design.sheet && book.features.fillsGapsAndKnowsWeeks) {
         const { understood } = measured.facts
-        const notes = [...warnOfUnfilled(measured), ...warnOfAssumedWeeks([understood])]
+        const notes = [...(written.indexPin ? [] : warnOfUnfilled(measured)), ...warnOfAssumedWeeks([understood])]
         found.warnings.push(...notes.map(note => `${subject} is at risk. ${note}`))
       }
       const sparse = measured?.facts.sparseSource

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import { schema as design } from '../design/schema.ts'
 import { schema as plan } from '../plan/schema.ts'
 import { words } from '../sheet/schema.ts'
+import { evidenceSchema, noticeDaysSchema, publishSchema } from './index-fields.ts'
 import { loanFields } from './loan-fields.ts'
 import { metersSchema, resultsFields } from './meter-fields.ts'
 import { levelSchema, tableFields, thresholdSchema, warningFields } from './warning-fields.ts'
@@ -74,6 +75,8 @@ export const signalSchema = design
       .optional()
       .describe('What the gauges measure. Thermometers only warn.'),
     meters: metersSchema.optional(),
+    publish: publishSchema.optional(),
+    evidence: evidenceSchema.optional(),
     lastsMinutes,
     trustsOneSigner: trustsOneSigner.describe('One key may sign for half of the gauges. Buyers are told.'),
     receivers: z.array(publicUrl).max(MAX_GAUGES).optional().describe('Where operators get the signed readings.'),
@@ -85,9 +88,17 @@ export const signalSchema = design
   })
 export type Signal = z.infer<typeof signalSchema>
 
+const TOO_MANY_SIGNALS = `at most ${MAX_SIGNALS} signals, because an expression has no more variables. Divide the members of a regional index among several covers`
+
 const title = line(200).optional()
 const oneOrSeveral = z.union(
-  [name, z.tuple([name], name).check(z.maxLength(MAX_SIGNALS))],
+  [
+    name,
+    z
+      .tuple([name], name)
+      .check(z.refine(all => all.length <= MAX_SIGNALS, TOO_MANY_SIGNALS))
+      .meta({ maxItems: MAX_SIGNALS }),
+  ],
   'the name of a signal, or a list of names',
 )
 
@@ -120,6 +131,7 @@ const coverSchema = design
     kind: z.literal('cover'),
     title,
     signal: oneOrSeveral,
+    noticeDays: noticeDaysSchema.optional(),
     subsidyPercent: z
       .number()
       .min(0)

@@ -26,8 +26,13 @@ export function listSignalSources(book: Playbooks): SignalSources {
     ...listPlaybooks(book, 'plan'),
     ...listPlaybooks(book, 'results'),
   ].flatMap(([, playbook]) => listSignalNames(playbook).map(name => ({ kind: playbook.kind, name })))
-  for (const { kind, name } of uses) {
+  const published = Object.entries(book.signals).flatMap(([name, { publish }]) =>
+    publish ? { kind: 'feed', name } : [],
+  )
+  for (const { kind, name } of [...uses, ...published]) {
     const signal = findSignal(book, name)
+    // Operators read a member's evidence from the chain.
+    if (signal.evidence) continue
     const { feed, settings, receivers = [], licence = 'none' } = signal
     const forecast = kind === 'plan' ? signal.forecast : undefined
     const dataset = forecast ? forecastDataset(name) : datasetOf(signal)

@@ -25,7 +25,7 @@ export const describePlaybooks = ({ features, packs, signals, playbooks }: Playb
 ]
 
 function signalText(signal: Signal): string {
-  const { gauges, trustsOneSigner, fallback, forecast } = signal
+  const { gauges, trustsOneSigner, fallback, forecast, publish } = signal
   return [
     measurementText(signal),
     gauges &&
@@ -33,6 +33,7 @@ function signalText(signal: Signal): string {
       'One key may sign for half of them or more, and could then decide warnings and payouts',
     fallback && `Gaps are filled from ${fallback.source}`,
     forecast && `Plans read ${forecast.title}`,
+    publish && `Operators publish ${publish.index} for each ${publish.period}, which anybody can read`,
   ]
     .filter(Boolean)
     .join('. ')
@@ -55,7 +56,11 @@ function valuesText(name: string, signal: Signal): string {
       bounds && `A value ${bounds} counts as missing`,
       delayDays > 0 &&
         `A value counts once the table reaches ${delayDays} days further. A correction of it still counts until its evidence is anchored`,
-      delayDays === 0 && !signal.feed && !signal.gauges && 'A value counts as soon as it is published',
+      delayDays === 0 &&
+        !signal.feed &&
+        !signal.gauges &&
+        !signal.evidence &&
+        'A value counts as soon as it is published',
       calendar === 'week' &&
         "Weeks count from a season's first day, and a report belongs to the week that holds its date. Days after the last whole week do not count",
     ]
@@ -70,6 +75,7 @@ function valuesText(name: string, signal: Signal): string {
 
 function measurementText(signal: Signal): string {
   if (signal.meters) return metersText(signal)
+  if (signal.evidence) return `the final evidence of rail ${signal.evidence.rail} on the feed ${signal.evidence.feed}`
   if (!signal.gauges) return publishedText(signal)
   const names = sorted(signal.gauges).map(([name, site]) => `${name} (site ${site.slice(0, 10)}…)`)
   const text = `the ${names.length === 1 ? 'gauge' : 'gauges'} ${names.join(', ')}`

@@ -1,4 +1,4 @@
-import type { Readable } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { cachedFeedReader } from '@nexus/evidence/onchain/feed'
 import type { Hex } from 'viem'
 import { readPackSuspension } from '../marketplace/sale.ts'
@@ -7,6 +7,7 @@ import { checkCoverMeasurement, type Measurement } from '../onchain/pools/measur
 import { type PartProduct, readCoverParts } from '../onchain/pools/parts.ts'
 import { assetOfPool, coverAt, formulaOf, poolIdOf } from '../onchain/pools/read.ts'
 import { checkBonds } from './check-bonds.ts'
+import { findIndexStop } from './check-index.ts'
 import { checkOffer, type OfferCheck } from './check-offer.ts'
 import { checkPayoutRule } from './check-payout.ts'
 import { checkSigners } from './check-signers.ts'
@@ -45,6 +46,12 @@ export async function checkSale(
   const products = parts.flatMap(part => [part, ...part.fallbacks])
   const feeds = await Promise.all(products.map(({ product }) => readFeed(product.feedId)))
   findings.push(...(await checkSigners(network, subject, feeds)))
+  const readNow = async () => Number((await withChainErrors(() => network.client.getBlock())).timestamp)
+  const stop = await findIndexStop(network, { parts }, readFeed, readNow)
+  if (stop)
+    packFindings.push(
+      createFinding(stop.code, `${subject} is not on sale: ${RULES[stop.code].summary}. ${stop.remedy}`, { coverId }),
+    )
   return { measurement, findings: [...packFindings, ...bondFindings, ...checkStores(subject, measurement, findings)] }
 }
 

@@ -13,6 +13,8 @@ export type FindingCode =
   | 'index-known'
   | 'pack-suspended'
   | 'author-unpaid'
+  | 'member-absent'
+  | 'before-notice'
   | 'plans-exceed-bonds'
   | 'bonds-sponsored'
   | 'not-measured'
@@ -47,6 +49,8 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
   'index-known': { severity: 'error', override: 'allowLate', summary: 'it is sold when a part of its index is known' },
   'pack-suspended': { severity: 'error', summary: 'its pack is suspended, or no longer certified' },
   'author-unpaid': { severity: 'error', summary: 'the pool does not pay the author of its pack' },
+  'member-absent': { severity: 'error', summary: 'a rail has not joined its index, or has left it' },
+  'before-notice': { severity: 'error', summary: 'a member could still leave its index' },
   'plans-exceed-bonds': {
     severity: 'error',
     override: 'beyondBonds',

@@ -18,6 +18,7 @@ import type { WrittenDesign, WrittenGauges } from '../design/schema.ts'
 import { datasetOfFile, slug } from '../design/slug.ts'
 import { UNPUBLISHED, withDesignPack } from '../marketplace/design.ts'
 import { DEFAULT_GAP_DAYS } from './feed-words.ts'
+import { findIndexRecipe } from './index-source.ts'
 import { lookUp } from './language.ts'
 import { hasFourthReader } from './model-version.ts'
 import { compile } from './rule.ts'
@@ -32,6 +33,8 @@ export const lastingMinutes = ({ metric, lastsMinutes = DEFAULT_LASTING_MINUTES 
 
 /** @throws NexusError `wrong-source`, `unknown-source`, `bad-param` */
 export function phaseSource(builtIn: Catalogue, priced: Priced, phase: DesignPhase): FeedDataset {
+  const ofRails = findIndexRecipe(priced.design, phase)
+  if (ofRails) return { adapter: ofRails.adapter, dataset: ofRails.dataset, options: ofRails.options }
   const catalogue = withDesignPack(builtIn, priced.design.written.pack)
   requireSeasonOnly(priced.design, phase)
   const sources = [...compile(phase.params).variables.keys()].map(name => [

@@ -45,9 +45,12 @@ const hex = (digits: number) =>
   z
     .string()
     .toLowerCase()
-    .regex(new RegExp(`^0x[0-9a-f]{${digits}}$`), `0x and ${digits} hexadecimal digits`) as z.ZodType<Hex>
+    .regex(new RegExp(`^0x[0-9a-f]{${digits}}$`), `0x and ${digits} hexadecimal digits`) as unknown as z.ZodType<
+    Hex,
+    Hex
+  > // the pattern checks that
 
-const pinSchema = z.object({
+export const pinSchema = z.object({
   chainId: z.int().min(1),
   registry: hex(40),
   termsStore: hex(40),

@@ -50,6 +50,13 @@ export const repeatRequestSchema = repeatSchema.omit({ valueSecured: true }).ext
 })
 export type RepeatRequest = z.infer<typeof repeatRequestSchema>
 
+/** What a network publishes of a rail's signal. Operators allow its source as they do for the rail's covers. */
+export const railFeedSchema = repeatSchema.omit({ valueSecured: true, tolerance: true })
+export type RailFeed = z.infer<typeof railFeedSchema>
+
+/** Its name among an operator's repeating feeds. Several can read one dataset, so it has that of none. */
+export const nameRailFeed = (feed: Repeat['feed']): string => `rail-${feedIdOf(feed).slice(2, 34)}`
+
 /** Each further address of a feed is a dataset of its own, named after the first. @param position from 0 */
 export const datasetOfAddress = (first: string, position: number): string =>
   position === 0 ? first : `${first}-${position + 1}`

@@ -3,7 +3,8 @@
 import { readPosting } from '@nexus/actions/posting'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
-import { type Address, type Hex, parseAbi, zeroAddress } from 'viem'
+import { easAbi } from '@nexus/chain/eas'
+import { type Address, type Hex, isAddressEqual, parseAbi, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
 import { functionCalled } from '../call-data.ts'
 import {
@@ -95,6 +96,11 @@ export async function findUnlisted(network: GovernedNetwork, listed: readonly Na
   const unknown = [...new Set(targets)].filter(target => !listed.some(({ address }) => address === target))
   const rails = unknown.length > 0 ? await listRails(network) : []
   const contracts = rails.flatMap(rail => railContracts(rail, `:${rail.id}`))
+  const attestations = unknown.find(
+    address =>
+      isAddressEqual(address, network.manifest.funding?.attestations ?? zeroAddress) && address !== zeroAddress,
+  )
+  if (attestations) contracts.push({ name: 'EAS', address: attestations, abi: easAbi })
   for (const address of unknown)
     if (await isRound(network, address)) contracts.push({ name: 'QuadraticRound', address, abi: quadraticRoundAbi })
   for (const { to: address, data } of calls.flatMap(withCarried))

@@ -83,6 +83,7 @@ export function setTrack(context: CallContext): Draft {
   if (!arg<boolean>('alone')) return { key: 'endWaiver', values: { functions } }
   const bypass = rail && isAddressEqual(arg('target'), rail.treasury) && findBudgetBypass(arg('selector'))
   if (bypass) return { key: BYPASSES[bypass] }
+  if (functions === 'EAS.revoke') return { key: 'waiveLeaving' }
   for (const [pattern, key] of AS_MEMBER) {
     const other = pattern.exec(functions)?.[1]
     if (other) return { key, values: { rail: other } }

@@ -180,6 +180,7 @@ export const callSentences = {
   noEnvoy: 'have no envoy in rail {rail}, and vote there by our own proposals',
   resign: 'leave rail {rail}, and give up our vote there',
   waiveVote: 'let the rail vote in rail {rail} without the consent of the seats',
+  waiveLeaving: 'let the rail withdraw its attestations, and so leave an index, without the consent of the seats',
   waiveEnvoy: 'let the rail name and recall its envoy in rail {rail} without the consent of the seats',
 
   // Frozen contracts

@@ -44,6 +44,8 @@ export type BuyCoverErrorCode =
   | 'never-pays'
   | 'pack-suspended'
   | 'author-unpaid'
+  | 'member-absent'
+  | 'before-notice'
   | 'bad-list'
   | 'no-distributions'
   | 'other-asset'

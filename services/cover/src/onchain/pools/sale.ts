@@ -1,10 +1,12 @@
 /** Whether an offer can be bought now, and how much of it. */
 
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { cachedFeedReader } from '@nexus/evidence/onchain/feed'
 import { min } from '@nexus/kit/bigint'
 import { NexusError } from '@nexus/kit/errors'
 import { type Address, type Hex, parseAbi } from 'viem'
 import { findPackSuspension, type PackSuspension, readCoverPacks } from '../../marketplace/sale.ts'
+import { findIndexStop, type IndexSuspension } from '../../sale/check-index.ts'
 import type { FeedReader } from './describe-parts.ts'
 import type { PoolDescription } from './describe-pool.ts'
 import type { Subsidy } from './ledger.ts'
@@ -18,6 +20,7 @@ const ONE_PPM = 1_000_000n
  * What stops a sale that has not closed. `no-consent`: the manager has not accepted the pool. `delisted`: the registry has withdrawn a
  * template. `no-committee`: no operators could measure it. `no-seller`: its sponsor has not named a seller. `pack-suspended`: its
  * marketplace pack is not certified now. `author-unpaid`: the pool lacks the share of that pack's author. `paused`: the brake is on.
+ * `member-absent`: a rail has not joined its index. `before-notice`: a member could still leave that index.
  * `sales-ended`: the brake has ended all sales permanently, so the sale is `closed`.
  */
 export type Suspension =
@@ -28,6 +31,7 @@ export type Suspension =
   | 'paused'
   | 'sales-ended'
   | PackSuspension
+  | IndexSuspension
 
 export interface Sale {
   sale: 'upcoming' | 'on-sale' | 'sold-out' | 'suspended' | 'closed'
@@ -87,12 +91,12 @@ type Stop = Pick<Sale, 'suspension' | 'pausedUntil'>
 async function findSuspension(network: Readable, offered: Offered): Promise<Stop> {
   const { pool, cover, subsidy, products } = offered
   const covered = offered.covered ?? (await readCoverParts(network, cover.offer, { version: pool.version, products }))
-  const ofPack = await findPackSuspension(
-    network,
-    await readCoverPacks(network, covered, offered.readFeed),
-    pool.shares,
-  )
-  if (ofPack || pool.version === 1) return { suspension: ofPack }
+  const readFeed = offered.readFeed ?? cachedFeedReader(network)
+  const ofFeeds =
+    (await findPackSuspension(network, await readCoverPacks(network, covered, readFeed), pool.shares)) ??
+    (await findIndexStop(network, covered, readFeed, () => Math.max(pool.readAt, pool.startsAt)))?.code ??
+    null
+  if (ofFeeds || pool.version === 1) return { suspension: ofFeeds }
   if (pool.awaitsConsent) return { suspension: 'no-consent' }
   const stop = await askProducts(network, products, cover.offer.productId)
   return stop ?? { suspension: subsidy?.seller === null ? 'no-seller' : null }

@@ -7,7 +7,7 @@ import { parseConfig } from '@nexus/runtime/service/config'
 import type { Move } from '../../packs/http-access.ts'
 import type { Sources } from '../../packs/sources-config.ts'
 import { type ScheduleConfig, type ScopeConfig, scopeConfigSchema } from '../../scope/config.ts'
-import { type RepeatRequest, toRepeatSettings } from '../../scope/repeats.ts'
+import { nameRailFeed, type RailFeed, type RepeatRequest, toRepeatSettings } from '../../scope/repeats.ts'
 import { type Schedule, toSchedule } from '../../scope/scope.ts'
 import { readRelayerConfig } from '../config.ts'
 
@@ -102,6 +102,18 @@ export async function setRepeat(configFile: string, request: RepeatRequest, isAg
   config.scope = { ...config.scope, repeats: { ...scope?.repeats, [dataset]: isAgreed ? repeat : undefined } }
   for (const [name, access] of Object.entries(ofFeed))
     config.sources = { ...config.sources, [name]: isAgreed ? (config.sources?.[name] ?? access) : undefined }
+  if (isAgreed && feeds) config.feeds = [...new Set([...feeds, feedId])]
+  await writeConfig(configFile, config)
+}
+
+/** Agrees to a rail's repeating feed, or takes it off the list. It changes no source. @throws NexusError `not-listed` */
+export async function setRailFeed(configFile: string, repeat: RailFeed, isAgreed: boolean): Promise<void> {
+  const { scope, feeds } = readRelayerConfig(configFile)
+  const [name, feedId] = [nameRailFeed(repeat.feed), feedIdOf(repeat.feed)]
+  if (!isAgreed && !scope?.repeats?.[name])
+    throw inputError('not-listed', `${configFile} does not list the feed ${feedId}`)
+  const config = JSON.parse(readFileSync(configFile, 'utf8')) // parsed by readRelayerConfig above
+  config.scope = { ...config.scope, repeats: { ...scope?.repeats, [name]: isAgreed ? repeat : undefined } }
   if (isAgreed && feeds) config.feeds = [...new Set([...feeds, feedId])]
   await writeConfig(configFile, config)
 }

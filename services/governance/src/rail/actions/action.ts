@@ -16,7 +16,7 @@ export interface Budget {
   periodSeconds: number
 }
 
-/** The members decide each of these alone, except `cede`, `spendAndCall`, `setBudget`, `setGuardian` and their first action in another rail. */
+/** The members decide each of these alone, except `cede`, `spendAndCall`, `setBudget`, `setGuardian`, `joinIndex` and their first action in another rail. */
 export type RailAction =
   | { kind: 'spend'; to: Address; assets: bigint }
   /** Up to 64 payments in the budget's token. `again` is the same as that of `proposeToRail`. */
@@ -27,6 +27,8 @@ export type RailAction =
   /** In a rail of which this one is a member. Null recalls the envoy. */
   | { kind: 'nameEnvoy'; railId: bigint; envoy: Address | null }
   | { kind: 'voteInRail'; railId: bigint; proposalId: bigint; support: 'for' | 'against' | 'abstain' }
+  /** `feedId` is that of an index over rails. Joining also lets the members leave by their votes alone. */
+  | { kind: 'joinIndex' | 'leaveIndex'; feedId: Hex }
   | { kind: 'admit' | 'remove'; accounts: readonly Address[] }
   /**
    * Null leaves the rail without one, or names its own timelock if its governor is from before 0.5.0. It needs the NVM's consent,

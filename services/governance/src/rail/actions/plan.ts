@@ -7,6 +7,7 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import { easAbi } from '@nexus/chain/eas'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { inputError } from '@nexus/kit/errors'
 import { type Abi, decodeFunctionData, encodeFunctionData, type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
@@ -31,6 +32,7 @@ export type RailActionErrorCode =
   | 'last-member'
   | 'no-votes'
   | 'no-such-proposal'
+  | 'no-such-index'
   | 'bad-choice'
   | 'no-budget'
   | 'over-budget'
@@ -133,6 +135,12 @@ export async function planAction(network: Network, rail: Rail, action: RailActio
       return planEnvoy(network, rail, action)
     case 'voteInRail':
       return planVoteThere(network, rail, action)
+    case 'joinIndex':
+    case 'leaveIndex': {
+      const { planJoinIndex, planLeaveIndex } = await import('./indices.ts')
+      if (action.kind === 'leaveIndex') return planLeaveIndex(network, rail, action.feedId)
+      return tried([...easAbi, ...railBookAbi], await planJoinIndex(network, rail, action.feedId))
+    }
     case 'endorse':
       return planEndorsement(network, rail, parsePoolId(action.poolId))
     case 'withdrawEndorsement':

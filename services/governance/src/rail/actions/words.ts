@@ -57,6 +57,9 @@ export const sentences = {
   forfeit: 'give the unreleased match of project {project} in the round {round} {phrases}',
   forfeitMatched:
     'give the unreleased match of project {project} in the round {round} {phrases}; its milestones are {milestones}, of which the first needs no vote',
+  joinIndex:
+    'join the index {index} with the feed {feed}; covers can then pay on the rail’s values, until {days} days after it leaves',
+  leaveIndex: 'leave the index {index}; the feed {feed} still counts for seasons that begin within {days} days',
   admit: 'admit {account} as a member',
   remove: 'remove the member {account}',
 } as const
@@ -243,6 +246,9 @@ async function sentenceOf(
       return withMilestones('release', ofProject())
     case 'QuadraticRound.forfeit':
       return withMilestones('forfeit', { ...ofProject(), phrases: await readForfeitsText(network, call.to) })
+    case 'EAS.attest':
+    case 'EAS.revoke':
+      return (await import('./indices.ts')).describeIndexCall(network, rail, call)
     case 'RailMembership.admit':
       return { key: 'admit', values: { account: arg('account') } }
     case 'RailMembership.remove':
