@@ -1,4 +1,4 @@
-/** What only Hyperlane's own contracts can show of an outbox and a mirror: their fees, their validators and their messages. */
+/** A mirror on Hyperlane's own contracts: first their fees and validators, and then the journey of the how-to. */
 import { evidenceMirrorAbi } from '@nexus/chain/abi/EvidenceMirror'
 import { evidenceOutboxAbi } from '@nexus/chain/abi/EvidenceOutbox'
 import { feedAggregatorAbi } from '@nexus/chain/abi/FeedAggregator'
@@ -27,6 +27,7 @@ import {
   zeroHash,
 } from 'viem'
 import { type PrivateKeyAccount, privateKeyToAccount } from 'viem/accounts'
+import { describeJourney } from '../more/mirror/journey.ts'
 import { spawnAnvil } from '../support/anvil.ts'
 import { deliver, dispatched } from '../support/mailbox.ts'
 import {
@@ -67,24 +68,17 @@ async function expectRefusal(attempt: Promise<unknown>, reason: string) {
   expect(await attempt.then(() => 'no refusal', String)).to.include(reason)
 }
 
-describe("a mirror on Hyperlane's mailboxes (deep)", function () {
+describe("an outbox and a mirror on Hyperlane's mailboxes (deep)", function () {
   this.bail(true)
   let home: Awaited<ReturnType<typeof startChain>>
   let away: typeof home
   let bridge: Awaited<ReturnType<typeof deployHyperlane>>
   let registry: Address
   let pair: Awaited<ReturnType<typeof deployPair>>
-  let operators = committeeOf('operator')
+  const operators = committeeOf('operator')
   let windowEnd: number
 
   const now = async () => Number((await home.client.getBlock()).timestamp)
-  const announce = (keys: PrivateKeyAccount[], at: number) =>
-    home.call(registry, windowRegistryAbi, 'announceConfiguration', [
-      addressesOf(keys),
-      keys.map(() => zeroHash),
-      3,
-      at,
-    ])
 
   async function pass(seconds: number) {
     for (const chain of [home, away]) {
@@ -155,12 +149,6 @@ describe("a mirror on Hyperlane's mailboxes (deep)", function () {
     await away.call(pair.mirror, evidenceMirrorAbi, 'accept', [...args])
   }
 
-  async function copy(aepId: Hex) {
-    const { body } = await send(aepId)
-    expect(await bridge.relay()).to.equal(1)
-    await accept(body)
-  }
-
   const answer = () =>
     away.client.readContract({
       address: pair.feed,
@@ -171,9 +159,10 @@ describe("a mirror on Hyperlane's mailboxes (deep)", function () {
   before(async () => {
     home = await startChain(31_337)
     away = await startChain(100)
-    bridge = await deployHyperlane(home, away)
+    bridge = await deployHyperlane(home, away, [7_001, 7_002]) // not the chains' IDs, so that a mix-up fails
     registry = await home.create('WindowRegistry', await home.create('AccessManager', account.address), DAY)
-    await announce(operators, 0)
+    const keyHashes = operators.map(() => zeroHash)
+    await home.call(registry, windowRegistryAbi, 'announceConfiguration', [addressesOf(operators), keyHashes, 3, 0])
     windowEnd = await now()
     pair = await deployPair(zeroAddress)
   })
@@ -212,24 +201,6 @@ describe("a mirror on Hyperlane's mailboxes (deep)", function () {
     expect(await answer()).to.equal(315n)
   })
 
-  it('carries a hand-over, a revision and its retraction', async () => {
-    const successors = committeeOf('successor')
-    await announce(successors, (await now()) + DAY + 600)
-    await pass(DAY + 600)
-    await copy(zeroHash)
-    operators = successors
-    const revision = await finalize(290n)
-    await copy(revision)
-    expect(await answer()).to.equal(290n)
-
-    await home.call(registry, windowRegistryAbi, 'markFalse', [revision])
-    const { body } = await send(revision)
-    await bridge.relay()
-    await expectRefusal(answer(), 'Mirror_RetractionPending')
-    await accept(body)
-    await expectRefusal(answer(), 'Rounds_Flawed')
-  })
-
   it("asks the route's own security module in place of the mailbox's default", async () => {
     const own = validatorsOf('own validator')
     pair = await deployPair(await deployMultisig(away, own))
@@ -239,4 +210,15 @@ describe("a mirror on Hyperlane's mailboxes (deep)", function () {
     await accept(body)
     expect(await answer()).to.equal(15n)
   })
+})
+
+let relay: () => Promise<unknown>
+
+describeJourney("a network's mirror through Hyperlane (deep)", {
+  async deploy(home, away) {
+    const bridge = await deployHyperlane(home, away)
+    relay = bridge.relay
+    return { homeMailbox: bridge.homeMailbox, mailbox: bridge.mailbox }
+  },
+  relay: () => relay(),
 })

@@ -96,9 +96,9 @@ async function deployEnd(chain: Sender, domain: number, remoteDomain: number) {
   return { mailbox: mailbox.address, tree: tree.address }
 }
 
-/** The domains are not the chains' IDs, so that a mix-up of the two fails. */
-export async function deployHyperlane(home: Sender, away: Sender) {
-  const [homeDomain, domain] = [7_001, 7_002]
+/** @param domains those of the two chains; by default their IDs */
+export async function deployHyperlane(home: Sender, away: Sender, domains?: [number, number]) {
+  const [homeDomain, domain] = domains ?? [await home.client.getChainId(), await away.client.getChainId()]
   const origin = await deployEnd(home, homeDomain, domain)
   const { mailbox } = await deployEnd(away, domain, homeDomain)
 
