@@ -16,9 +16,10 @@ import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { type OpenDecision, type Seats, seats } from '@nexus/practice/local/nvm'
 import { expect } from 'chai'
 import type { Browser, FrameLocator, Page } from 'playwright-core'
-import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, stringToHex } from 'viem'
+import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, stringToHex, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { launchChromium } from '../../dapp/support/chromium.ts'
+import { changeAnswers } from '../../dapp/support/endpoint.ts'
 import { type GovernedSite, inspectPage, SEAT_NAMES, startGovernedSite } from '../../dapp/support/governed-site.ts'
 import { answerAsSafe, openSafe, serveFrame, type TestSafe } from '../../dapp/support/safe.ts'
 import { dutiesIn, planDuty } from '../../support/duties.ts'
@@ -396,13 +397,17 @@ describe('the seats of the NVM', function () {
     await toGovernance()
   })
 
-  it('tell a seat whose twin was opened while its wallet asked', async () => {
+  it('tell a seat whose twin was opened while its wallet asked, and wait for an endpoint that lacks both', async () => {
     const wallet = await arrive(seat(0))
-    await follow('Treasury')
-    await follow('Pay a table of payees')
-    const buffer = Buffer.from(`Wallet,Amount\n${north.address},77`)
-    await view.getByLabel('Table of payees').setInputFiles({ name: 'bonus.csv', mimeType: 'text/csv', buffer })
-    await write('Why do you propose this?', 'Bonus')
+    const before = toHex(await site.rpc.client.getBlockNumber({ cacheTime: 0 }))
+    async function enterBonus() {
+      await follow('Treasury')
+      await follow('Pay a table of payees')
+      const buffer = Buffer.from(`Wallet,Amount\n${north.address},77`)
+      await view.getByLabel('Table of payees').setInputFiles({ name: 'bonus.csv', mimeType: 'text/csv', buffer })
+      await write('Why do you propose this?', 'Bonus')
+    }
+    await enterBonus()
     await press('See what it does')
     const data = encodeFunctionData({ abi: erc20Abi, functionName: 'transfer', args: [north.address, 77n * USD] })
     wallet.meanwhile = async () => {
@@ -415,6 +420,20 @@ describe('the seats of the NVM', function () {
       .getByText(/which is still open: 1\. If both pass, they are made twice/)
       .waitFor()
     await inspectPage(page, 'nvm-late-twin')
+    await toGovernance()
+
+    await arrive(seat(0))
+    // It knows the true nonce, as another node of a load balancer does. It catches up when it is asked for that a second time.
+    let asked = 0
+    await enterBonus()
+    await changeAnswers(page, site.url, ({ method, params }, result) => {
+      if (method === 'eth_getTransactionCount' && params?.[1] === 'pending') asked++
+      return method === 'eth_blockNumber' && asked < 2 ? before : result
+    })
+    await press('See what it does')
+    await says('The same payment is open already, or was proposed in the last 21 days.')
+    expect(asked, 'the page waited').to.be.at.least(2)
+    await page.unrouteAll({ behavior: 'ignoreErrors' })
     await toGovernance()
   })
 

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { grievancePanelsAbi } from '@nexus/chain/abi/GrievancePanels'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { expect } from 'chai'
-import { DAY_MS } from '../engine/calendar.ts'
 import { readBalance, readEvents } from '../engine/events.ts'
 import { addContacts, applyNetwork, usdc } from '../engine/network.ts'
 import { hear, run } from '../engine/people.ts'
@@ -16,7 +15,6 @@ import type { City } from './world.ts'
 
 export const ARBITERS = Array.from({ length: ARBITER_COUNT }, (_, n) => `arbiter-${n}`)
 const STATES = ['none', 'answering', 'mediating', 'drawing', 'hearing', 'appealable', 'closed']
-const DAYS_TO_DRAW = 28
 
 async function readCase({ network }: City) {
   const rail = { address: network.read('manifest.json').grievance.rail, abi: grievanceRailAbi }
@@ -65,21 +63,20 @@ async function holdHearing(world: City, instance: number, rulings: readonly (num
 }
 
 export async function hearComplaint(world: City): Promise<void> {
-  const { network, schedule, calendar, delays } = world
+  const { network, schedule, delays } = world
   for (const kind of ['silent-arbiter', 'silent-panel', 'hostile-arbiter']) meet(world, kind)
   const appeals = meet(world, 'hostile-party')
   network.write('claim.txt', 'Nobody told us that the cover pays by the gauges.')
   network.write('reasons.md', 'We have read the leaflet.')
   const claim = `--respondent ${network.addressIn('clerk')} --rail 1 --compensation "${usdc(CLAIM)}" --claim-file claim.txt`
   await run(world, `grievance open ${claim} --yes`, 'complainant')
-  const drawMs = calendar.nowMs() + DAYS_TO_DRAW * DAY_MS
   await hear(world, 'clerk', 'complaint.answer')
   // The watcher reads their lists at each look, so they are its contacts only for the hearing.
   const contacts = readFileSync(network.file('contacts.csv'), 'utf8')
   addContacts(world, [...ARBITERS, 'complainant'])
   for (const who of ARBITERS) delays.set(who, () => 20)
   await applyNetwork(world)
-  await passTime(world, drawMs)
+  await passTime(world, 1_000 * Number((await readCase(world)).deadline))
   for (const [instance, rulings] of listRulings(schedule).entries()) {
     if (instance > 0 && appeals) {
       await hear(world, 'complainant', 'complaint.appeal', 4)
