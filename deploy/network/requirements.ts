@@ -228,7 +228,7 @@ async function checkDraws({ client, draws }: RequirementsOptions): Promise<Findi
 }
 
 /** Its authors have signed the transaction that creates it, with a price of its own. */
-async function checkFactory(client: PublicClient, chainId: number): Promise<{ finding: Finding; wei: bigint }> {
+export async function checkFactory(client: PublicClient, chainId: number): Promise<{ finding: Finding; wei: bigint }> {
   const name = 'Safe factory'
   if (await readChain(() => isDeployed({ client }, SINGLETON_FACTORY)))
     return { finding: { name, found: 'yes' }, wei: 0n }

@@ -2,6 +2,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type Address, BaseError, ContractFunctionRevertedError, ContractFunctionZeroDataError, parseAbi } from 'viem'
 import type { DeployedNetwork } from '../../network/network.ts'
+import { checkFactory } from '../../network/requirements.ts'
 import { badNetwork } from '../network-file.ts'
 import type { World } from '../world.ts'
 import { listFixedFields } from './entries.ts'
@@ -38,10 +39,15 @@ export async function requireFitChains(world: World, second: Client, name: strin
     if (!securityModule || (await second.getCode({ address: securityModule }))) return undefined
     return `securityModule: there is no contract at ${securityModule} on chain ${second.chain.id}`
   }
+  async function checkSecondFactory() {
+    const { problem } = (await checkFactory(second, second.chain.id)).finding
+    return problem && `chain: on chain ${second.chain.id}, ${problem}. Give a local chain the ID 1337`
+  }
   const found = await Promise.all([
     checkMailbox(world.client, homeMailbox, homeDomain, ['homeMailbox', 'homeDomain']),
     checkMailbox(second, mailbox, domain, ['mailbox', 'domain']),
     checkModule(),
+    checkSecondFactory(),
   ])
   const problems = found.flatMap(problem => (problem ? `mirrors.${name}.${problem}` : []))
   if (problems.length > 0) throw badNetwork(world.fileName, ...problems)

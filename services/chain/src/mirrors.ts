@@ -15,5 +15,7 @@ export const listMirrors = ({ mirrors = {} }: Pick<Manifest, 'mirrors'>): NamedM
 /** Returns what to add to the message about a wrong chain, if that chain has one of the network's mirrors. */
 export function explainMirrorChain(manifest: Pick<Manifest, 'mirrors'>, chainId: number): string {
   const mirror = listMirrors(manifest).find(one => one.chainId === chainId)
-  return mirror ? `. Chain ${chainId} has only the mirror ${mirror.name}, and ${NO_COVERS_ON_MIRROR}` : ''
+  return mirror
+    ? `. Chain ${chainId} has only the mirror ${mirror.name}, whose feeds answer \`latestRoundData\`. Commands read the home chain, and ${NO_COVERS_ON_MIRROR}`
+    : ''
 }

@@ -31,7 +31,7 @@ import type { Sender } from '../../support/mailbox.ts'
 import type { PlainNode } from '../../support/plain-node.ts'
 import { eventually, until, WITHIN_MS } from '../../support/process.ts'
 import { readSteps, shows } from '../guide/pages.ts'
-import { REVISION, SECOND_CHAIN, sendAs, startWorld, type World } from './world.ts'
+import { REVISION, SECOND_CHAIN, sendAs, startChain, startWorld, type World } from './world.ts'
 
 export interface Bridge {
   deploy(home: Sender, away: Sender): Promise<{ homeMailbox: Address; mailbox: Address }>
@@ -189,6 +189,11 @@ export function describeJourney(title: string, bridge: Bridge): void {
         edit(changes)
         expect(await world.folder.plan().catch(String)).to.include(cause)
       }
+      const bare = await startChain(31_338)
+      edit({ chain: { id: 31_338, publicRpc: [bare.url] } })
+      const withoutFactory = await world.folder.plan().catch(String)
+      await bare.stop()
+      expect(withoutFactory).to.include('on chain 31338, the Safe Singleton Factory is missing')
       edit({ gas: '2000' })
       const refused = await world.folder.apply().catch(error => error)
       expect(refused.code).to.equal('not-funded')

@@ -21,7 +21,7 @@ const STARTS_AT = Date.parse('2027-01-10T06:00:00Z') / 1_000
 const QUICK_POLLS = { pollMs: 500, idleMs: 2_000, confirmations: 1 }
 
 /** Person 0 is the admin, 1 plays the bridge, and 2 is a stranger. */
-async function startChain(chainId: number): Promise<PlainNode> {
+export async function startChain(chainId: number): Promise<PlainNode> {
   const rich = [0, 1, 2].map(n => person(n).address)
   const chain = await startPlainNode({ rich, chainId, blockTime: 3_600, startsAt: STARTS_AT, finalityBlocks: 2 })
   await chain.request('evm_setAutomine', true)

@@ -56,7 +56,7 @@ describe('a running node', () => {
     const config = nodeSchema.parse({ roles: {}, listen: { port: 0 }, logLevel: 'silent' })
     const specs = [{ name: 'desk', cwd, configFile, args: [path.join(cwd, 'idle.mjs')] }]
     let isReady = false
-    const endpoints = { 31337: [`http://127.0.0.1:${port}`] }
+    const endpoints = { 31337: [`http://127.0.0.1:${port}`], 31338: [`http://127.0.0.1:${port}`] } // the second has a mirror
     const node = await startNode(cwd, { ...config, endpoints }, specs, undefined, undefined, () => {
       isReady = true
     })

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Alarm, clearAlarm, listAlarms, raiseAlarm, recordAlarm } from '../alarms/alarms.ts'
 import { allowCatchingUp } from '../alerts/causes.ts'
 import { alertsMigration } from '../alerts/journal.ts'
+import { isDevelopmentChain } from '../chain/profiles.ts'
 import { openStore } from '../database/sqlite.ts'
 import { startChecks } from '../doctor/check.ts'
 import { createServer } from '../http/server.ts'
@@ -145,7 +146,8 @@ export async function startNode(
           ),
         )
     })
-    serveAgenda(server, Object.keys(config.endpoints).map(Number), async () => {
+    // The second chain of a practice network's mirror can have any ID.
+    serveAgenda(server, Object.keys(config.endpoints).map(Number).filter(isDevelopmentChain), async () => {
       await looking.runOnce()
       return { pending: states.filter(isStarting).map(({ name }) => `${name} is starting`), deadlines: [] }
     })
