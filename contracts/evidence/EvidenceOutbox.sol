@@ -31,6 +31,7 @@ contract EvidenceOutbox is IEvidenceOutbox {
     /// @inheritdoc IEvidenceOutbox
     mapping(AepId aepId => AnchorState) public sentAs;
     mapping(FeedId feedId => bool) private _isCarried;
+    mapping(bytes32 entryHash => bool) private _isSent;
     Route private _route;
 
     constructor(Route memory route_) {
@@ -59,17 +60,20 @@ contract EvidenceOutbox is IEvidenceOutbox {
     function send(AepId aepId) external payable {
         Entry memory entry = _nextEntry(aepId);
         bytes memory body = abi.encode(entry);
-        uint256 feeWei = _feeOf(body);
-        if (msg.value < feeWei) revert Outbox_FeeShort(msg.value, feeWei);
-
+        bytes32 entryHash = keccak256(body);
         count = entry.number;
         committee = entry.committee;
         if (AepId.unwrap(aepId) != 0) sentAs[aepId] = entry.state;
-        emit Sent(entry.number, keccak256(body), body);
+        _isSent[entryHash] = true;
+        emit Sent(entry.number, entryHash, body);
+        _dispatch(body);
+    }
 
-        // Some of the bridge's hooks refuse ether above the fee, and others keep it.
-        MAILBOX.dispatch{value: feeWei}(DESTINATION_DOMAIN, _recipient(), body, _options());
-        if (msg.value > feeWei) Address.sendValue(payable(msg.sender), msg.value - feeWei);
+    /// @inheritdoc IEvidenceOutbox
+    function resend(bytes calldata body) external payable {
+        bytes32 entryHash = keccak256(body);
+        if (!_isSent[entryHash]) revert Outbox_NotSent(entryHash);
+        _dispatch(body);
     }
 
     /// @inheritdoc IEvidenceOutbox
@@ -101,6 +105,14 @@ contract EvidenceOutbox is IEvidenceOutbox {
         } else if (sent == AnchorState.Void || entry.state != AnchorState.Void) {
             revert Outbox_AlreadySent(aepId, sent);
         }
+    }
+
+    function _dispatch(bytes memory body) private {
+        uint256 feeWei = _feeOf(body);
+        if (msg.value < feeWei) revert Outbox_FeeShort(msg.value, feeWei);
+        // Some of the bridge's hooks refuse ether above the fee, and others keep it.
+        MAILBOX.dispatch{value: feeWei}(DESTINATION_DOMAIN, _recipient(), body, _options());
+        if (msg.value > feeWei) Address.sendValue(payable(msg.sender), msg.value - feeWei);
     }
 
     function _feeOf(bytes memory body) private view returns (uint256) {

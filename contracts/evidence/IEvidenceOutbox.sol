@@ -62,6 +62,8 @@ interface IEvidenceOutbox {
     error Outbox_AlreadySent(AepId aepId, AnchorState state);
     /// @notice The committee in force is the one that the last entry named, so there is nothing to hand over.
     error Outbox_SameCommittee(bytes32 committee);
+    /// @notice The bytes are not those of an entry that this outbox has sent.
+    error Outbox_NotSent(bytes32 entryHash);
     /// @notice The call has less ether than the bridge's fee.
     error Outbox_FeeShort(uint256 paidWei, uint256 feeWei);
 
@@ -71,6 +73,13 @@ interface IEvidenceOutbox {
     /// @custom:reverts Evidence_UnknownAep, Outbox_OtherFeed, Outbox_NotFinal, Outbox_AlreadySent, Outbox_SameCommittee,
     /// Outbox_FeeShort
     function send(AepId aepId) external payable;
+
+    /// @notice Gives an entry to the bridge again, for when its message cannot be delivered. It makes no new entry, so the
+    /// operators' signatures still count, and a second delivery changes nothing. Anyone can call. The caller pays the
+    /// bridge's fee, and gets back any ether above it.
+    /// @param body the `entry` of a `Sent` event
+    /// @custom:reverts Outbox_NotSent, Outbox_FeeShort
+    function resend(bytes calldata body) external payable;
 
     /// @notice Returns the bridge's fee in wei for `send` now. It reverts as `send` does if nothing is due.
     /// @param aepId the ID of the evidence pack, or 0 for a hand-over

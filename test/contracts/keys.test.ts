@@ -24,7 +24,7 @@ const openToAll = listFunctions({
     DisputeBond: 'dispute hold',
     PoolCompensation: 'compensate refund',
     EvidenceGateway: 'subscribe unsubscribe',
-    EvidenceOutbox: 'send',
+    EvidenceOutbox: 'resend send',
     RailGovernor: 'execute queue',
     QuadraticRound: 'applyAsProject fundPool',
     EvidenceBonds: 'accuseCulpable accuseEquivocation accuseMisstatement post',

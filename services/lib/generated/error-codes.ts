@@ -1236,6 +1236,7 @@ export type ContractErrorName =
   | 'Outbox_FeeShort'
   | 'Outbox_NoFeeds'
   | 'Outbox_NotFinal'
+  | 'Outbox_NotSent'
   | 'Outbox_OtherChain'
   | 'Outbox_OtherCommittee'
   | 'Outbox_OtherDomain'

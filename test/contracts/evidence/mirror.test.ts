@@ -119,6 +119,31 @@ describe('EvidenceOutbox (INV-EV-32)', () => {
     await refuses(send(aepId), outbox, 'Outbox_AlreadySent', aepId, State.void)
   })
 
+  it('gives a lost entry to the bridge again, at the cost of the caller, and makes no new one', async () => {
+    const { outbox, mirror, home, away, aepId, body, send, accept, findFalse } = await sent()
+    const { stranger } = await roles()
+    async function resend(entry: string) {
+      const again = await outbox.resend(entry, { value: 5n * FEE })
+      await expect(again).to.changeEtherBalances(ethers, [stranger, home, outbox], [-FEE, FEE, 0])
+      await expect(again).to.not.emit(outbox, 'Sent')
+      const dispatches = await home.queryFilter(home.filters.Dispatch())
+      await away.process('0x', dispatches.at(-1)?.args.message ?? '0x')
+    }
+    await refuses(outbox.resend(body, { value: FEE - 1n }), outbox, 'Outbox_FeeShort', FEE - 1n, FEE)
+    for (const other of [alter(body, { state: State.void }), alter(body, { number: 2 }), `${body}00`, '0x'])
+      await refuses(outbox.resend(other, { value: FEE }), outbox, 'Outbox_NotSent', keccak256(other))
+
+    await findFalse(aepId)
+    const retraction = await send(aepId)
+    await away.process('0x', retraction.message)
+    await refuses(accept(body), mirror, 'Mirror_NotBridged', keccak256(body))
+    await resend(body)
+    for (const entry of [body, retraction.body]) await accept(entry)
+    for (const entry of [retraction.body, body]) await resend(entry)
+    expect([await outbox.count(), await mirror.count(), await mirror.doubtedUntil()]).to.deep.equal([2n, 2n, 2n])
+    expect([await outbox.sentAs(aepId), await mirror.stateOf(aepId)]).to.deep.equal([State.void, State.void])
+  })
+
   it('takes the quoted fee from the caller, returns the rest and every rebate, and keeps nothing', async () => {
     const { outbox, home, finalize } = await load()
     const { stranger } = await roles()
@@ -389,12 +414,30 @@ describe('FeedAggregator and EvidenceGateway on a mirror', () => {
     await networkHelpers.time.increaseTo(Number(to) + MAX_AGE + 1)
     await refuses(feed.latestAnswer(), feed, 'Rounds_Stale', to, anyValue)
   })
+
+  it('answers with the value before a revision whose retraction arrived before anyone recorded it', async () => {
+    const { feed, homeFeed, mirror, away, finalize, copy, send, accept, findFalse } = await load()
+    const first = await finalize(0, 315n)
+    await copy(first)
+    await feed.record(first)
+    const revision = await finalize(0, 400n)
+    for (const aepId of [first, revision]) await homeFeed.record(aepId)
+    await copy(revision)
+    await findFalse(revision)
+    const { body, message } = await send(revision)
+    await away.process('0x', message)
+    await refuses(feed.record(revision), mirror, 'Mirror_RetractionPending', 3, 2)
+    await accept(body)
+    await refuses(feed.record(revision), feed, 'Rounds_Flawed', anyValue, NOT_FINAL)
+    await refuses(homeFeed.latestAnswer(), homeFeed, 'Rounds_Flawed', anyValue, NOT_FINAL)
+    expect(await feed.latestAnswer()).to.equal(315)
+  })
 })
 
 describe('Gas of a mirror', () => {
   for (const [n, mostToSend, mostToAccept] of [
-    [4, 150_000n, 160_000n],
-    [31, 170_000n, 300_000n],
+    [4, 175_000n, 160_000n],
+    [31, 195_000n, 300_000n],
   ] as const)
     it(`carries an entry of ${n} operators within its limits`, async () => {
       const { away, finalize, copy, send, accept } = n === 4 ? await load() : await mirrorWorld(n)

@@ -1,6 +1,6 @@
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { type OperatorStatus, statusOf } from '@nexus/evidence/relayer/operator/status'
-import { describeNeed, isNeeded, type WitnessStatus } from '@nexus/evidence/relayer/witness'
+import { describeKeeping, describeNeed, isNeeded, type WitnessStatus } from '@nexus/evidence/relayer/witness'
 import { formatNative } from '@nexus/runtime/chain/profiles'
 import { atRiskText, lastSignatureText, listOmissions, measurementText } from '@nexus/runtime/unpaid/measuring'
 import { loadGrids, readCoverName } from '../node/measuring.ts'
@@ -25,9 +25,12 @@ const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`
 
 function mirrorText(status: WitnessStatus, isMember: boolean): string {
   const { outbox, chainId, entries, owed } = status
+  if (status.isEnded) return `the network has ended the mirror on chain ${chainId}, with the outbox ${outbox}`
   if (isMember) return `chain ${chainId}, outbox ${outbox}: ${entries} entries sent, ${owed} wait for this operator`
   if (isNeeded(status)) return `keep the relayer running: ${describeNeed(status)}`
-  return `the mirror on chain ${chainId} needs no more signatures of this operator. Keep its public store online until the mirror has accepted the hand-over`
+  const done = `the mirror on chain ${chainId} needs no more signatures of this operator`
+  const keeping = describeKeeping(status)
+  return keeping ? `${done}, but ${keeping}` : done
 }
 
 function statusText(status: OperatorStatus, chainId: number): string {

@@ -238,7 +238,7 @@ function followChain(parts: Parts): () => Promise<number> {
     if (head) await recovery.look(head, () => permanentBlock(chain, head))
     if (head) void parts.unpaid.look(head)
     const configuration = registry.configuration()
-    tellMembership(identity.log, identity.operator, configuration, parts.config.joinsAfter, parts.witnessing.isNeeded())
+    tellMembership(identity.log, identity.operator, configuration, parts.config.joinsAfter, parts.witnessing)
     if (configuration?.version !== committee) state.retryAll(identity.clock.nowMs()) // some may wait for a committee with us
     committee = configuration?.version
     instruments.syncedAt.set(identity.clock.nowMs() / 1000)

@@ -2,6 +2,8 @@ import type { Hex } from '@nexus/kit/canonical'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
 import type { Configuration } from '@nexus/runtime/evidence-registry/registry'
 import type { Log } from '@nexus/runtime/service/log'
+import { describeKeeping } from './witness.ts'
+import type { Witnessing } from './witnessing.ts'
 
 const CODE = 'not-in-committee'
 
@@ -15,17 +17,18 @@ export function tellMembership(
   operator: Hex,
   configuration: Configuration | undefined,
   joinsAfter?: number,
-  isWitnessing = false,
+  witnessing?: Pick<Witnessing, 'isNeeded' | 'statuses'>,
 ): void {
   if (hasPlace(operator, configuration, joinsAfter)) {
     if (clearAlarm(CODE, operator)) log.info({ operator }, 'the committee names this operator now')
     return
   }
   // An outgoing operator whom a mirror still needs has an alarm of its own, and must not read this one as its leave to stop.
-  if (isWitnessing) return void clearAlarm(CODE, operator)
+  if (witnessing?.isNeeded()) return void clearAlarm(CODE, operator)
   const committee = configuration
     ? `version ${configuration.version} of the committee`
     : 'the registry, which has no committee,'
-  const message = `${committee} does not name ${operator}: it signs nothing`
+  const keeping = witnessing?.statuses().flatMap(status => describeKeeping(status) ?? []) ?? []
+  const message = [`${committee} does not name ${operator}: it signs nothing`, ...keeping].join('; ')
   raiseAlarm({ code: CODE, subject: operator, message })
 }

@@ -39,7 +39,7 @@ export function createWitnessing(deps: WitnessingDeps, outboxes: readonly Hex[] 
     setPending(
       (isMember ? [] : [...statuses.values()].filter(isNeeded)).map(status => ({
         subject: `${operator} ${status.outbox}`,
-        message: `${operator} has left the committee, but must not stop yet: ${describeNeed(status)}`,
+        message: `${operator} has left the committee, but must not stop yet: ${describeNeed(status)}. When this alarm ends, keep the key and the public store until the mirror has accepted the hand-over: \`nexus operator status\` says how to see that`,
       })),
     )
   }

@@ -22,20 +22,26 @@ export const roundsMigration = `
   CREATE TABLE rounds_done (rounds TEXT NOT NULL, aep_id TEXT NOT NULL, PRIMARY KEY (rounds, aep_id)) STRICT;
 `
 
-/** Anchors of one feed that a pass looks at, oldest windows first. */
+/** Anchors of one feed that a pass looks at: the oldest windows, and on a mirror the newest. */
 const MAX_ANCHORS = 50
+/** An old round costs gas for each later one. So only this many are under way before the balance is read again. */
+const MAX_OLD_ROUNDS = 5
 const OPEN_STATE = 1
 const FINAL_STATES: readonly unknown[] = [3, 4, 5] // final, upheld, void: they never change
 
-interface Feed {
+export interface Feed {
   feedId: Hex
   bounds: WindowBounds
+  /** A round that ended longer ago can never be the latest answer. It is read on a mirror only. */
+  maxAgeSeconds: number
 }
 
 export interface RoundsWork {
   (head: Head): Promise<number>
   /** When the next anchor becomes final, in unix seconds; infinite if none is open. */
   nextDueAt(): number
+  /** Returns what each contract takes. @throws NexusError `wrong-contract`; retryable if the chain cannot be read */
+  listFeeds(head: Head): Promise<Feed[]>
 }
 
 /** Records final anchors in contracts that integrators read, each of one feed. */
@@ -46,19 +52,26 @@ export function createRoundsWork(deps: {
   registry: Hex
   /** FeedAggregator and IndexRounds contracts, which record alike. */
   contracts: readonly Hex[]
-  /** The anchors that `registry` has, if that is a mirror. */
-  among?: () => AnchorFilter
+  /** Given if `registry` is a mirror, to which anyone can send a feed's whole history. */
+  mirror?: {
+    /** The anchors that it has. */
+    among(): AnchorFilter
+    /** Whether the account can afford rounds that are too old to answer. */
+    hasSpareGas(): Promise<boolean>
+  }
 }): RoundsWork {
-  const { chain, store, submit, registry, contracts } = deps
+  const { chain, store, submit, registry, contracts, mirror } = deps
   const feeds = new Map<Hex, Feed>()
   let dueAt = Number.POSITIVE_INFINITY
 
   async function learnFeed(head: Head, rounds: Hex): Promise<Feed | undefined> {
+    if (feeds.has(rounds)) return feeds.get(rounds)
     const contract = { address: rounds, abi: indexRoundsAbi } as const
     const [feedId, itsRegistry, ...limits] = await readMulticall<Hex>(chain, head, [
       { ...contract, functionName: 'feedId' },
       { ...contract, functionName: 'registry' },
       ...windowCalls(rounds),
+      ...(mirror ? [{ address: rounds, abi: feedAggregatorAbi, functionName: 'maxAgeSeconds' }] : []),
     ])
     if (!feedId || !itsRegistry) return undefined
     if (itsRegistry.toLowerCase() !== registry)
@@ -67,21 +80,32 @@ export function createRoundsWork(deps: {
         `the rounds ${rounds} take their evidence from registry ${itsRegistry}, the configuration names ${registry}`,
         { expected: itsRegistry, actual: registry },
       )
-    const feed = { feedId, bounds: toWindowBounds(limits) }
+    const feed = {
+      feedId,
+      bounds: toWindowBounds(limits),
+      maxAgeSeconds: Number(limits[2] ?? Number.POSITIVE_INFINITY),
+    }
     feeds.set(rounds, feed)
     return feed
   }
 
-  async function record(head: Head, rounds: Hex): Promise<number> {
-    const feed = feeds.get(rounds) ?? (await learnFeed(head, rounds))
-    if (!feed) return 0
-    const [condition, ...values] = deps.among?.() ?? EVERY_ANCHOR
-    const anchors = store.all<{ aep_id: Hex }>(
-      `SELECT aep_id FROM anchors WHERE feed_id = ? AND ${WITHIN_BOUNDS} AND ${condition}
+  async function pickAnchors(head: Head, rounds: Hex, feed: Feed): Promise<{ aep_id: Hex }[]> {
+    const [condition, ...values] = mirror?.among() ?? EVERY_ANCHOR
+    const anchors = store.all<{ aep_id: Hex; to_s: number }>(
+      `SELECT aep_id, to_s FROM anchors WHERE feed_id = ? AND ${WITHIN_BOUNDS} AND ${condition}
        AND aep_id NOT IN (SELECT aep_id FROM rounds_done WHERE rounds = ?)
-       ORDER BY from_s, to_s LIMIT ?`,
+       ORDER BY ${mirror ? 'to_s DESC, sequence DESC' : 'from_s, to_s'} LIMIT ?`,
       ...[feed.feedId, ...feed.bounds, ...values, rounds, MAX_ANCHORS],
     )
+    const fresh = anchors.filter(({ to_s }) => head.timestamp <= to_s + feed.maxAgeSeconds)
+    if (fresh.length === anchors.length || !(await mirror?.hasSpareGas())) return fresh
+    return anchors.slice(0, fresh.length + MAX_OLD_ROUNDS)
+  }
+
+  async function record(head: Head, rounds: Hex): Promise<number> {
+    const feed = await learnFeed(head, rounds)
+    if (!feed) return 0
+    const anchors = await pickAnchors(head, rounds, feed)
     const answers = await tryMulticall<unknown>(
       chain,
       head,
@@ -117,5 +141,7 @@ export function createRoundsWork(deps: {
     for (const rounds of contracts) queued += await record(head, rounds)
     return queued
   }
-  return Object.assign(run, { nextDueAt: () => dueAt })
+  const listFeeds = async (head: Head) =>
+    (await Promise.all(contracts.map(rounds => learnFeed(head, rounds)))).flatMap(feed => feed ?? [])
+  return Object.assign(run, { nextDueAt: () => dueAt, listFeeds })
 }

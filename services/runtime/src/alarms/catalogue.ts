@@ -165,7 +165,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'hand-over-pending': {
       when: 'The operator has left the committee, but a mirror still needs its signature on the hand-over or on earlier entries.',
       remedy:
-        "Keep the relayer running until this alarm ends, and its public store online until the mirror has accepted the hand-over. If it lasts for hours, ask the network's admin whether a keeper runs. You can stop at once only if the network has ended that mirror.",
+        "Keep the relayer running until this alarm ends. Then keep its key, and its public store online, until the mirror has accepted the hand-over: `nexus operator status` says how to see that. If it lasts for hours, ask the network's admin whether a keeper runs. The alarm also ends when the published manifest ends the mirror. If the relayer follows no manifest, take an ended mirror out of `chain.outboxes`.",
       level: 'warn',
     },
     'entries-not-witnessed': {
@@ -332,7 +332,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'mirror-stalled': {
       when: "Two hours after it was sent, a mirror's next entry lacks a witness, or the bridge has forged a retraction. The message names the bridge, or the operators who have not signed.",
       remedy:
-        "If it names the bridge, look up the message in Hyperlane's explorer, and have a relayer of the bridge deliver it. If it names operators, ask them to run their relayers, also if they have left the committee, and add a missing public store to `mirrors.NAME.stores`. If a witness never comes back, set up a new mirror, and move its readers there.",
+        "If it names the bridge, look up the message in Hyperlane's explorer, and have a relayer of the bridge deliver it. If none can, send the entry again with the call in the message: `cast send OUTBOX 'resend(bytes)' ENTRY --value 0.01ether`. If it names operators, ask them to run their relayers, also if they have left the committee, and add a missing public store to `mirrors.NAME.stores`. If a witness never comes back, set up a new mirror, and move its readers there.",
     },
     'mirror-fees-spent': {
       when: "Evidence waits because the day's budget for the bridge's fees is spent, or a retraction or hand-over costs more than `maxFee`.",

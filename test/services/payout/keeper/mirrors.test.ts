@@ -1,12 +1,14 @@
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { SINGLETON_FACTORY } from '@nexus/chain/singleton-factory'
 import { createAuthority } from '@nexus/evidence/network/authority'
+import { followOnce } from '@nexus/evidence/network/run'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
+import { relayerFollower } from '@nexus/evidence/relayer/follower'
 import { statusOf } from '@nexus/evidence/relayer/operator/status'
 import { startRelayer } from '@nexus/evidence/relayer/relayer'
 import type { Hex } from '@nexus/kit/canonical'
@@ -136,6 +138,13 @@ describe('the services of a mirror', () => {
     )
   }
 
+  /** The keeper remembers what the aggregator takes, so that its first plan after this is not a race of its two loops. */
+  async function learnWindows(w: World) {
+    await start(w)
+    await keeper.settled()
+    await keeper.stop()
+  }
+
   /** Publishes signatures as relayers do. With `signer`, they are that key's. */
   async function publish(w: World, number: number, operators: readonly Wallet[], signer?: Wallet) {
     for (const operator of operators) {
@@ -173,7 +182,9 @@ describe('the services of a mirror', () => {
     )
     await alarmWith('mirror-stalled', new RegExp(`serves a file that ${lower(c.address)} has not signed`))
     await publish(w, 1, [d])
-    await alarmWith('mirror-stalled', /: the bridge has not delivered it$/)
+    const { message } = await alarmWith('mirror-stalled', /: the bridge has not delivered it\. /)
+    const [body] = await w.entries()
+    expect(message).to.include(`: cast send ${lower(w.outbox.target)} 'resend(bytes)' ${body} --value 0.01ether`)
 
     // The keeper has kept the signatures, and finds the rest on the chains.
     await keeper.stop()
@@ -189,6 +200,7 @@ describe('the services of a mirror', () => {
 
   it('sends the newest evidence within its budget, and a retraction beyond it even if the event is lost', async () => {
     const w = await twoChains()
+    await learnWindows(w)
     const packs = [await w.measure(0, 1n), await w.measure(1, 2n), await w.finalize(2, 3n)]
     const sentIds = async () => (await w.entries()).map(body => [readEntry(body).aepId, readEntry(body).state])
     keeper.lose(w.registry.interface.getEvent('AepVoided').topicHash)
@@ -222,6 +234,42 @@ describe('the services of a mirror', () => {
     await w.accepted(4)
     expect(await w.mirror.stateOf(packs[2] as string)).to.equal(State.void)
     await soon('the records', async () => (await w.feed.roundCount()) === 2n)
+  })
+
+  it("sends the aggregator's periods first, and gives the windows of covers half of the budget", async () => {
+    const w = await twoChains()
+    await learnWindows(w)
+    const now = await time.latest()
+    const covers: string[] = []
+    for (const days of [30, 60, 90, 120]) covers.push(await w.measure(1, 9n, { from: now - days * DAY }))
+    const period = await w.finalize(0, 1n)
+    await start(w, { maxFeesPerDay: ethers.formatEther(4n * FEE) })
+    await alarmWith('mirror-fees-spent', new RegExp(`^evidence ${covers[1]} waits .* get half`))
+    const revision = await w.finalize(0, 2n)
+    await w.sent(4)
+    const sentIds = (await w.entries()).map(body => readEntry(body).aepId)
+    expect(sentIds).to.deep.equal([period, covers[2], covers[3], revision])
+  })
+
+  it("accepts a stranger's old entries, and records them newest first once it has gas to spare", async () => {
+    const w = await twoChains()
+    const packs = [await w.measure(-102, 1n), await w.measure(-101, 2n), await w.finalize(0, 3n)]
+    for (const [n, aepId] of packs.entries()) {
+      await w.outbox.send(aepId, { value: FEE })
+      await publish(w, n + 1, w.operators)
+    }
+    await w.carry()
+    const gasPrice = BigInt(await second.provider.request({ method: 'eth_gasPrice' }))
+    await second.networkHelpers.setBalance(keeper.address, 40n * 200_000n * gasPrice)
+    const recorded = async () => (await w.feed.queryFilter(w.feed.filters.RoundRecorded())).map(({ args }) => args[1])
+    await start(w)
+    await w.accepted(3)
+    await soon('the newest round', async () => (await w.feed.roundCount()) > 0n)
+    await keeper.settled()
+    expect(await recorded()).to.deep.equal([packs[2]])
+    await second.networkHelpers.setBalance(keeper.address, 10n ** 20n)
+    await soon('the old rounds', async () => (await w.feed.roundCount()) === 3n)
+    expect(await recorded()).to.deep.equal(packs.toReversed())
   })
 
   it("holds evidence behind a backlog, retracts a stranger's entry at once, and tells of a forged retraction", async () => {
@@ -276,6 +324,7 @@ describe('the services of a mirror', () => {
     const settings = {
       operator: { keystoreFile: 'key.json', passphraseFile: 'passphrase', pqKeyFile: 'pq.pem' },
       chain: { ...chain, registry: w.registry.target, outboxes: [w.outbox.target] },
+      network: { source: 'site', accessManager: w.authority.target },
       listen: { port: 0 },
       peers: [],
       sources: {},
@@ -292,12 +341,32 @@ describe('the services of a mirror', () => {
     await alarmWith('hand-over-pending', /must not stop yet: .* has not handed over/)
     expect(codes()).to.deep.equal(['hand-over-pending'])
 
+    async function publishManifest(fields: object) {
+      const { target: registry } = w.registry
+      const ends = { homeMailbox: w.home.target, mailbox: w.mailbox.target, homeDomain: HOME, domain: AWAY }
+      const contracts = { outbox: w.outbox.target, mirror: w.mirror.target, gateway: w.gateway.target, feeds: {} }
+      const start = { homeFromBlock: 0, fromBlock: 0, firstCommittee: 1 }
+      const far = { chainId: SECOND, publicRpc: [away.url], ...ends, ...contracts, ...start, ...fields }
+      const home = { chainId: 31_337, genesis: ethers.ZeroHash, deployedAtBlock: 0, pools: {}, assets: {} }
+      const manifest = { ...home, accessManager: w.authority.target, registry, termsStore: registry, mirrors: { far } }
+      mkdirSync(at('site'), { recursive: true })
+      writeFileSync(at('site/manifest.json'), JSON.stringify(manifest))
+      await followOnce(relayerFollower, config)
+    }
+    await publishManifest({ ended: true })
+    await noAlarm('hand-over-pending')
+    await networkHelpers.mine()
+    await alarmWith('not-in-committee', /it signs nothing$/)
+    await publishManifest({})
+    await alarmWith('hand-over-pending', /When this alarm ends, keep the key and the public store/)
+
     await start(w, {}, { stores: [relayer.url] })
     await w.sent(1)
     await alarmWith('hand-over-pending', /has sent 1 entry for which this operator's signature is not public/)
     const { name } = await w.fileOf(1, leaver)
     expect(existsSync(at(`packs/${name}`)), 'its block is not final').to.equal(false)
-    const status = { outbox: lower(w.outbox.target), chainId: SECOND, entries: 1, owed: 1, signsNext: false }
+    const pair = { outbox: lower(w.outbox.target), mirror: lower(w.mirror.target), chainId: SECOND }
+    const status = { ...pair, entries: 1, owed: 1, signsNext: false, lastEntry: 1, isEnded: false }
     expect((await statusOf(config)).mirrors).to.deep.equal([status])
     await publish(w, 1, [...staying.slice(1), ...successors])
     await w.carry()
@@ -305,6 +374,10 @@ describe('the services of a mirror', () => {
     await w.accepted(1)
     await networkHelpers.mine()
     await soon('its leave', () => codes().join() === 'not-in-committee')
+    await alarmWith(
+      'not-in-committee',
+      new RegExp(`keep the key, and the public store .* accepted entry 1: .cast call ${pair.mirror} 'count`),
+    )
 
     await w.finalize(0, 15n, {}, successors)
     await w.sent(2)

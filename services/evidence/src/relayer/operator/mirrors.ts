@@ -1,13 +1,10 @@
 /** What the mirrors need of an operator, for commands that run beside its relayer. */
 import { headOf } from '@nexus/runtime/chain/chain'
 import { readAdopted, withContracts } from '../../network/adopted.ts'
-import type { RelayerConfig } from '../config.ts'
 import { createWitness, type WitnessDeps, type WitnessStatus } from '../witness.ts'
 
 /** Returns undefined if the relayer has neither configured nor adopted an outbox. @throws NexusError retryable */
-export async function readWitnessStatuses(
-  deps: WitnessDeps & { config: RelayerConfig },
-): Promise<WitnessStatus[] | undefined> {
+export async function readWitnessStatuses(deps: WitnessDeps): Promise<WitnessStatus[] | undefined> {
   const { config, chain } = deps
   const { network } = config
   const { outboxes } = withContracts(config.chain, network ? readAdopted({ ...config, network }).contracts : [])

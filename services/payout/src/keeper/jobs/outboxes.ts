@@ -11,8 +11,9 @@ import { formatNative } from '@nexus/runtime/chain/profiles'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { parseEther } from 'viem'
 import { watchNewAnchors } from '../feeds/new-anchors.ts'
+import { EVERY_ANCHOR } from '../feeds/windows.ts'
 import type { MirrorSettings } from '../mirror-settings.ts'
-import { acceptedOf, noteBridgeFee, sumBridgeFees } from '../mirrors/tables.ts'
+import { acceptedOf, countWindows, listBridgeFees, noteBridgeFee, periodsOf } from '../mirrors/tables.ts'
 import {
   EVERY_PASS,
   eventsOf,
@@ -68,10 +69,12 @@ export function createOutboxJobs(deps: OutboxesDeps): Job[] {
   const outboxes = [...mirrors.keys()]
   const feeds = Object.values(deps.mirrors).flatMap(({ outbox, feeds }) => feeds.map(feedId => `${outbox}:${feedId}`))
   const pickWithNews = watchNewAnchors(store, id => id.slice(id.indexOf(':') + 1) as Hex) // as `feeds` has it
-  const accepted = new Map<string, number>()
-  function hasAccepted(outbox: string): boolean {
-    const [before, now] = [accepted.get(outbox), acceptedOf(store, outbox as Hex)] // the settings have checked it
-    accepted.set(outbox, now)
+  const marks = new Map<string, string>()
+  /** Whether the mirror has accepted more, or the windows of its aggregators have become known. */
+  function hasChanged(id: string): boolean {
+    const outbox = id as Hex // the settings have checked it
+    const [before, now] = [marks.get(id), `${acceptedOf(store, outbox)} ${countWindows(store, outbox)}`]
+    marks.set(id, now)
     return now !== before
   }
   /** A task outlives its mirror in the configuration. */
@@ -94,7 +97,7 @@ export function createOutboxJobs(deps: OutboxesDeps): Job[] {
     },
     {
       kind: PACKS,
-      refresh: () => [...pickWithNews(feeds).map(id => id.slice(0, id.indexOf(':'))), ...outboxes.filter(hasAccepted)],
+      refresh: () => [...pickWithNews(feeds).map(id => id.slice(0, id.indexOf(':'))), ...outboxes.filter(hasChanged)],
       plan: planWith('planPacks'),
     },
   ]
@@ -103,7 +106,7 @@ export function createOutboxJobs(deps: OutboxesDeps): Job[] {
 function openMirror(
   { chainId, registry: address, store, queue }: OutboxesDeps,
   name: string,
-  { outbox, feeds, maxFeesPerDay, maxFee }: MirrorSettings,
+  { outbox, feeds, maxFeesPerDay, maxFee, chain }: MirrorSettings,
 ): { planPacks: Planner; planUrgent: Planner } {
   const contract = { address: outbox, abi: evidenceOutboxAbi }
   const registry = { address, abi: evidenceRegistryAbi }
@@ -140,7 +143,7 @@ function openMirror(
       const { aepId, state, feeWei } = message
       // With another fee it is another call, so a transaction's value never changes.
       const key = `send:${outbox}:${aepId}:${state}:${feeWei}`
-      noteBridgeFee(store, { key, outbox, wei: feeWei, at: view.head.timestamp })
+      noteBridgeFee(store, { key, outbox, aepId, wei: feeWei, at: view.head.timestamp })
       return {
         key,
         call: { ...contract, functionName: 'send', args: [aepId] },
@@ -162,6 +165,31 @@ function openMirror(
     return { steps, overdue }
   }
 
+  /** A *period* is a window that an aggregator takes. A mirror without aggregators has no reason to prefer any window. */
+  const [periodCondition, ...periodValues] = chain.indexRounds.length > 0 ? periodsOf(outbox) : EVERY_ANCHOR
+  const isPeriod = (aepId: Hex) =>
+    store.get(`SELECT 1 FROM anchors WHERE aep_id = ? AND ${periodCondition}`, aepId, ...periodValues) !== undefined
+
+  /** Covers can add any number of other windows. Those get half of the budget at most, so that the next period need not wait. */
+  function fitBudget(messages: readonly Message[], now: number): { paid: Message[]; shortage: Overdue | undefined } {
+    const fees = listBridgeFees(store, outbox, now)
+    const sum = (some: typeof fees) => some.reduce((total, { wei }) => total + wei, 0n)
+    const spentWei = sum(fees)
+    const othersWei = sum(fees.filter(({ aepId }) => aepId !== HAND_OVER && !isPeriod(aepId)))
+    let [leftWei, leftForOthersWei] = [perDayWei - spentWei, perDayWei / 2n - othersWei]
+    const paid = messages.filter(({ aepId, feeWei }) => {
+      leftWei -= feeWei
+      if (isPeriod(aepId)) return leftWei >= 0n || feeWei === 0n
+      leftForOthersWei -= feeWei
+      return (leftWei >= 0n && leftForOthersWei >= 0n) || feeWei === 0n
+    })
+    const unpaid = messages.find(message => !paid.includes(message))
+    if (!unpaid) return { paid, shortage: undefined }
+    const half = isPeriod(unpaid.aepId) ? '' : ', of which windows that no aggregator is known to take get half'
+    const message = `${describeEntry(unpaid)} waits for the mirror ${name}: the bridge asks ${amount(unpaid.feeWei)}, the keeper has paid it ${amount(spentWei)} in 24 hours, and mirrors.${name}.maxFeesPerDay is ${maxFeesPerDay}${half}`
+    return { paid, shortage: feeAlarm(message) }
+  }
+
   /** By pack that is not sent: when to look at it again. A reorg or a ruling starts it anew. */
   let looks = { version: '', at: new Map<Hex, number>() }
 
@@ -170,13 +198,15 @@ function openMirror(
     const version = `${view.reorgs} ${view.values(PACKS, outbox).length}`
     if (looks.version !== version) looks = { version, at: new Map() }
     const { at } = looks
-    // The newest evidence goes first, so that a mirror of an old feed answers soon.
+    // Periods go first, and among them the newest, so that a mirror of an old feed answers soon.
     const unsent = store
       .all<{ aep_id: Hex }>(
         `SELECT aep_id FROM anchors WHERE feed_id IN (SELECT value FROM json_each(?))
-         AND aep_id NOT IN (SELECT aep_id FROM outbox_entries WHERE outbox = ?) ORDER BY to_s DESC, sequence DESC`,
+         AND aep_id NOT IN (SELECT aep_id FROM outbox_entries WHERE outbox = ?)
+         ORDER BY (${periodCondition}) DESC, to_s DESC, sequence DESC`,
         JSON.stringify(feeds),
         outbox,
+        ...periodValues,
       )
       .map(row => row.aep_id)
     const [count, packs] = await Promise.all([
@@ -201,20 +231,11 @@ function openMirror(
     const room = Math.min(MAX_STEPS, MAX_UNACCEPTED - (Number(count) - acceptedOf(store, outbox)))
     const quoted = await quote(view, due.slice(0, Math.max(0, room)))
 
-    const spentWei = sumBridgeFees(store, outbox, now)
-    let leftWei = perDayWei - spentWei
-    const paid = quoted.filter(({ feeWei }) => {
-      leftWei -= feeWei
-      return leftWei >= 0n || feeWei === 0n
-    })
-    const { steps, overdue } = toPlan(view, PACKS, paid.toReversed(), 'mirrors')
-    const [unpaid] = quoted.filter(message => !paid.includes(message))
-    if (unpaid && steps.length === 0 && overdue.length === 0)
-      overdue.push(
-        feeAlarm(
-          `${describeEntry(unpaid)} waits for the mirror ${name}: the bridge asks ${amount(unpaid.feeWei)}, the keeper has paid it ${amount(spentWei)} in 24 hours, and mirrors.${name}.maxFeesPerDay is ${maxFeesPerDay}`,
-        ),
-      )
+    const { paid, shortage } = fitBudget(quoted, now)
+    // The queue may stop at any step, so periods stay ahead. Each kind is sent oldest first, which is cheapest to record.
+    const ordered = paid.toReversed().toSorted((a, b) => Number(isPeriod(b.aepId)) - Number(isPeriod(a.aepId)))
+    const { steps, overdue } = toPlan(view, PACKS, ordered, 'mirrors')
+    if (shortage && steps.length === 0 && overdue.length === 0) overdue.push(shortage)
     // A step of its own wakes the task, and so does the mirror when it accepts. Only the budget needs time to pass.
     const waitsUntil = (aepId: Hex) => {
       const time = at.get(aepId) ?? now

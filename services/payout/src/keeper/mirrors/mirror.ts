@@ -8,6 +8,7 @@ import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Alarm } from '@nexus/runtime/alarms/alarms'
 import { type Chain, type Head, readChain } from '@nexus/runtime/chain/chain'
 import { reportedFinalBlock } from '@nexus/runtime/chain/finality'
+import { priceTransaction, TRANSACTION } from '@nexus/runtime/doctor/gas'
 import { createBatchReader } from '@nexus/runtime/rpc/batch-reader'
 import type { Calls } from '@nexus/runtime/sender/calls'
 import type { Submit } from '@nexus/runtime/sender/submit'
@@ -17,16 +18,18 @@ import type { MirrorSettings } from '../mirror-settings.ts'
 import { createRoundsWork } from '../rounds.ts'
 import { collectSignatures, type WitnessStore } from './signatures.ts'
 import { describeStall, STALL_SECONDS } from './stall.ts'
-import { acceptedOf, noteAccepted } from './tables.ts'
+import { acceptedOf, noteAccepted, noteWindows } from './tables.ts'
 
 /** One pass collects the signatures of so many entries that the mirror has not accepted. */
 const MAX_COLLECTED = 64
+/** Old rounds wait while the account cannot pay for so many transactions, which new entries and retractions need. */
+const RESERVED_TRANSACTIONS = 100n
 
 export interface MirrorDeps {
   /** The keeper's own chain and database. */
   home: OutboxDeps & { registryAddress: Hex }
   /** The second chain, and the keeper's transactions there. */
-  away: { chain: Chain; calls: Pick<Calls, 'get'>; submit: Submit }
+  away: { chain: Chain; account: Hex; calls: Pick<Calls, 'get'>; submit: Submit }
   stores: readonly WitnessStore[]
   /** Called when the mirror has accepted more. */
   onAccepted(): void
@@ -54,7 +57,20 @@ export function createMirror({ home, away, stores, onAccepted }: MirrorDeps, nam
     settings.outbox,
     readable,
   ]
-  const record = createRoundsWork({ ...away, store, registry: address, contracts: indexRounds, among: copies })
+  const mirror = { among: copies, hasSpareGas }
+  const record = createRoundsWork({ ...away, store, registry: address, contracts: indexRounds, mirror })
+  let knowsWindows = false
+
+  function hasSpareGas(): Promise<boolean> {
+    const { client } = away.chain
+    return readChain(async () => {
+      const [balance, gasPrice] = await Promise.all([
+        client.getBalance({ address: away.account }),
+        client.getGasPrice(),
+      ])
+      return balance >= RESERVED_TRANSACTIONS * (await priceTransaction(client, chainId, TRANSACTION, gasPrice))
+    })
+  }
 
   async function open(head: Head): Promise<Outbox> {
     const { outbox: at, fromBlock } = settings
@@ -158,6 +174,7 @@ export function createMirror({ home, away, stores, onAccepted }: MirrorDeps, nam
       const message = describeStall({
         ...found,
         name,
+        outbox: settings.outbox,
         entry,
         sentAt: at,
         isBridged,
@@ -168,7 +185,14 @@ export function createMirror({ home, away, stores, onAccepted }: MirrorDeps, nam
       return { waiting, stall: message === undefined ? undefined : toStall(message) }
     },
 
-    /** @throws NexusError `wrong-contract`; retryable if the second chain cannot be read */
-    record: async (head: Head): Promise<void> => void (readable > 0 && (await record(head))),
+    /** It also notes which windows the aggregators take. @throws NexusError `wrong-contract`; retryable if the second chain cannot be read */
+    async record(head: Head): Promise<void> {
+      if (!knowsWindows) {
+        const feeds = await record.listFeeds(head)
+        noteWindows(store, settings.outbox, feeds)
+        knowsWindows = feeds.length === indexRounds.length
+      }
+      if (readable > 0) await record(head)
+    },
   }
 }

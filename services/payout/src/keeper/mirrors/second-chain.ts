@@ -89,7 +89,11 @@ export function startSecondChain(deps: SecondChainDeps, named: readonly [NamedSe
   )
   const submit: Submit = call => shard.take({ kind: 'call', id: call.key }) && queueCall(call)
   const mirrors = named.map(([name, settings]) =>
-    createMirror({ ...deps, away: { chain, calls, submit }, stores: listStores(config, settings) }, name, settings),
+    createMirror(
+      { ...deps, away: { chain, account: account.address, calls, submit }, stores: listStores(config, settings) },
+      name,
+      settings,
+    ),
   )
 
   const tasks = openTasks(store)

@@ -1,5 +1,6 @@
 /** Says which witness keeps a mirror from accepting its next entry. */
 import { type Committee, describeEntry, type Entry } from '@nexus/evidence/mirror/entry'
+import type { Hex } from '@nexus/kit/canonical'
 import { formatUtcSeconds, HOUR } from '@nexus/kit/time'
 import type { Collected } from './signatures.ts'
 
@@ -8,7 +9,8 @@ export const STALL_SECONDS = 2 * HOUR
 
 export interface Stall extends Collected {
   name: string
-  entry: Pick<Entry, 'number' | 'aepId' | 'state'>
+  outbox: Hex
+  entry: Pick<Entry, 'number' | 'aepId' | 'state' | 'body'>
   sentAt: number
   committee: Committee
   isBridged: boolean
@@ -36,5 +38,8 @@ export function describeStall(stall: Stall): string | undefined {
     causes.push(`both witnesses agree, but accepting it failed: ${refusal}`)
   if (causes.length === 0) return undefined
   const what = `entry ${entry.number}, ${describeEntry(entry)}, which was sent at ${formatUtcSeconds(stall.sentAt)}`
-  return `the mirror ${name} waits for ${what}: ${causes.join('; ')}`
+  const message = `the mirror ${name} waits for ${what}: ${causes.join('; ')}`
+  if (isBridged || !stall.isFinalized) return message
+  const resend = `cast send ${stall.outbox} 'resend(bytes)' ${entry.body} --value 0.01ether`
+  return `${message}. If the bridge cannot deliver it, anyone can send it again, and gets back what exceeds the fee: ${resend}`
 }

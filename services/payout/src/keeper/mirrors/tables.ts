@@ -2,15 +2,23 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/database/sqlite'
+import type { AnchorFilter, WindowBounds } from '../feeds/windows.ts'
 
 /** For the keeper's own database, after `tasksMigration`. Times are those of the keeper's own chain, in unix seconds. */
 export const mirrorsMigration = `
-  CREATE TABLE bridge_fees (key TEXT PRIMARY KEY, outbox TEXT NOT NULL, wei TEXT NOT NULL, at INTEGER NOT NULL) STRICT;
+  CREATE TABLE bridge_fees (
+    key TEXT PRIMARY KEY, outbox TEXT NOT NULL, aep_id TEXT NOT NULL, wei TEXT NOT NULL, at INTEGER NOT NULL
+  ) STRICT;
   -- Verified signatures only. They outlive the store of an operator that has left.
   CREATE TABLE witnesses (
     digest TEXT NOT NULL, operator TEXT NOT NULL, signature TEXT NOT NULL, PRIMARY KEY (digest, operator)
   ) STRICT;
   CREATE TABLE mirrors (outbox TEXT PRIMARY KEY, accepted INTEGER NOT NULL) STRICT;
+  -- The lengths of the windows that a mirror's aggregators take.
+  CREATE TABLE mirror_windows (
+    outbox TEXT NOT NULL, feed TEXT NOT NULL, min_s INTEGER NOT NULL, max_s INTEGER NOT NULL,
+    PRIMARY KEY (outbox, feed, min_s, max_s)
+  ) STRICT;
 `
 
 /** Returns the bridge's fee that a call pays, or undefined for other calls. */
@@ -20,8 +28,18 @@ export function bridgeFeeOf(store: Store, key: string): bigint | undefined {
 }
 
 /** Notes the fee of a call before it is queued. It counts as spent while the call is under way, and if it succeeds. */
-export function noteBridgeFee(store: Store, fee: { key: string; outbox: Hex; wei: bigint; at: number }): void {
-  store.run('INSERT OR REPLACE INTO bridge_fees VALUES (?, ?, ?, ?)', fee.key, fee.outbox, `${fee.wei}`, fee.at)
+export function noteBridgeFee(
+  store: Store,
+  fee: { key: string; outbox: Hex; aepId: Hex; wei: bigint; at: number },
+): void {
+  store.run(
+    'INSERT OR REPLACE INTO bridge_fees VALUES (?, ?, ?, ?, ?)',
+    fee.key,
+    fee.outbox,
+    fee.aepId,
+    `${fee.wei}`,
+    fee.at,
+  )
   store.run(
     `DELETE FROM bridge_fees WHERE at <= ? AND key NOT IN (SELECT key FROM steps)
        AND key NOT IN (SELECT key FROM calls WHERE state IN ('queued', 'sent', 'mined'))`,
@@ -29,16 +47,33 @@ export function noteBridgeFee(store: Store, fee: { key: string; outbox: Hex; wei
   )
 }
 
-/** Sums the fees of the last 24 hours, with those of calls that are under way. */
-export const sumBridgeFees = (store: Store, outbox: Hex, now: number): bigint =>
+/** Lists the fees of the last 24 hours, with those of calls that are under way. */
+export const listBridgeFees = (store: Store, outbox: Hex, now: number): { aepId: Hex; wei: bigint }[] =>
   store
-    .all<{ wei: string }>(
-      `SELECT wei FROM bridge_fees JOIN calls USING (key)
+    .all<{ aep_id: Hex; wei: string }>(
+      `SELECT aep_id, wei FROM bridge_fees JOIN calls USING (key)
        WHERE outbox = ? AND (state IN ('queued', 'sent') OR (success = 1 AND at > ?))`,
       outbox,
       now - DAY,
     )
-    .reduce((sum, { wei }) => sum + BigInt(wei), 0n)
+    .map(row => ({ aepId: row.aep_id, wei: BigInt(row.wei) }))
+
+export function noteWindows(store: Store, outbox: Hex, feeds: readonly { feedId: Hex; bounds: WindowBounds }[]): void {
+  store.atomically(() => {
+    store.run('DELETE FROM mirror_windows WHERE outbox = ?', outbox)
+    for (const { feedId, bounds } of feeds)
+      store.run('INSERT OR IGNORE INTO mirror_windows VALUES (?, ?, ?, ?)', outbox, feedId, ...bounds)
+  })
+}
+
+/** Picks the anchors whose window an aggregator of the mirror takes. Those are none until the second chain has answered once. */
+export const periodsOf = (outbox: Hex): AnchorFilter => [
+  'EXISTS (SELECT 1 FROM mirror_windows WHERE outbox = ? AND feed = feed_id AND to_s - from_s BETWEEN min_s AND max_s)',
+  outbox,
+]
+
+export const countWindows = (store: Store, outbox: Hex): number =>
+  store.get<{ n: number }>('SELECT count(*) AS n FROM mirror_windows WHERE outbox = ?', outbox)?.n ?? 0
 
 /** Returns how many entries the mirror had accepted when its chain was last read. */
 export const acceptedOf = (store: Store, outbox: Hex): number =>

@@ -5,7 +5,7 @@ import { attempt } from '@nexus/runtime/doctor/examine'
 import { type Finding, good, warning } from '@nexus/runtime/doctor/finding'
 import { createRegistry } from '@nexus/runtime/evidence-registry/registry'
 import type { RelayerConfig } from '../../config.ts'
-import { describeNeed, isNeeded } from '../../witness.ts'
+import { describeKeeping, describeNeed, isNeeded } from '../../witness.ts'
 import { readWitnessStatuses } from '../mirrors.ts'
 
 const CHECK = 'mirrors'
@@ -20,7 +20,8 @@ export const checkWitnessing = (config: RelayerConfig, store: Store, operator: H
     if (registry.configuration()?.operators.includes(operator))
       return good(CHECK, `it witnesses the entries of ${statuses.map(({ outbox }) => outbox).join(', ')}`)
     const needs = statuses.filter(isNeeded).map(describeNeed)
+    const keeping = statuses.flatMap(status => describeKeeping(status) ?? [])
     return needs.length > 0
       ? warning(CHECK, needs.join('; '), 'Keep the relayer running until it has signed the hand-over.')
-      : good(CHECK, 'no mirror needs a signature of this operator')
+      : good(CHECK, ['no mirror needs a signature of this operator', ...keeping].join('; '))
   })
