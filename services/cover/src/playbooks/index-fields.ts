@@ -5,6 +5,10 @@ import { z } from 'zod'
 /** A season of any year is made of these periods. Weeks would begin on another day each year. */
 export const publishedPeriodSchema = z.enum(['day', 'pentad', 'dekad', 'month'])
 
+/** The period by which a published feed repeats. Undefined for any other feed. */
+export const findPeriod = ({ datasetVersion }: { datasetVersion: string }) =>
+  publishedPeriodSchema.safeParse(/^each (\w+)/.exec(datasetVersion)?.[1]).data
+
 export const DEFAULT_LATE_DAYS = 2
 export const DEFAULT_NOTICE_DAYS = 90
 

@@ -1,4 +1,5 @@
 /** What a member's feed says of its values, which the signal of a regional rail therefore need not state. */
+import { maxEqlOf } from '@nexus/evidence/aep/eql'
 import { isClamped } from '@nexus/evidence/indices/pin'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { expectedWaitSeconds } from '@nexus/evidence/packs/source-delay'
@@ -10,7 +11,7 @@ import { DAY } from '@nexus/kit/time'
 import { findIndexRange } from '../sale/index-range.ts'
 import { SERIES } from '../sheet/readers.ts'
 import { sealed } from '../sheet/rule.ts'
-import { publishedPeriodSchema } from './index-fields.ts'
+import { findPeriod, publishedPeriodSchema } from './index-fields.ts'
 import type { WrittenPlaybooks } from './schema.ts'
 
 type WrittenSignal = WrittenPlaybooks['signals'][string]
@@ -40,8 +41,13 @@ export function describeMemberFeed(
     throw refuse(
       `its feed has a payout, as that of a cover has, so its values are clamped: 45 mm can be anchored as 100. ${REMEDY}`,
     )
-  const calendar = publishedPeriodSchema.safeParse(/^each (\w+)/.exec(feed.datasetVersion)?.[1]).data
+  const calendar = findPeriod(feed)
   if (!calendar) throw refuse(`its feed does not repeat by the ${publishedPeriodSchema.options.join(', ')}. ${REMEDY}`)
+  const [minLevel, maxLevel] = [signal.evidence?.minLevel ?? 1, maxEqlOf(feed)]
+  if (minLevel > maxLevel)
+    throw refuse(
+      `its feed reaches at most level ${maxLevel}, so with a "minLevel" of ${minLevel} the member would always be missing: lower it`,
+    )
   const unit = unitOfFeed(feed) || undefined
   for (const [field, value] of [
     ['calendar', calendar],

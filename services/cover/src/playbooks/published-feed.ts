@@ -6,7 +6,7 @@ import { editionWithPublishers } from '@nexus/evidence/packs/publishers'
 import { settlingSeconds, sourceDelaySeconds } from '@nexus/evidence/packs/source-delay'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import { listPeriods, type Period } from '@nexus/evidence/scope/repeats'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { decide } from '../../../../oracles/models/expression/v3/decide.ts'
@@ -16,13 +16,15 @@ import { fileName } from '../backtest/history/file-name.ts'
 import { loadStudy } from '../backtest/node/load-study.ts'
 import { editionOfReport, withGrid } from '../design/grid.ts'
 import { listPublishers } from '../design/publishers.ts'
+import { readWritten } from '../sheet/fit-history.ts'
 import { type Past, readPast } from '../sheet/past.ts'
 import { compile, sealed } from '../sheet/rule.ts'
 import { EXPRESSION } from '../sheet/schema.ts'
 import { findSpan } from '../sheet/seasons.ts'
 import { phaseSource } from '../sheet/sources.ts'
 import { compileDesign } from './compile.ts'
-import { DEFAULT_LATE_DAYS } from './index-fields.ts'
+import { listOtherDatasets, type SignalDeps } from './feed-signals.ts'
+import { DEFAULT_LATE_DAYS, findPeriod } from './index-fields.ts'
 import { compilePublishers } from './publishers.ts'
 import type { ReplayContext } from './replay.ts'
 import { type Playbooks, playbookSchema } from './schema.ts'
@@ -91,6 +93,30 @@ export async function compilePublished(
   if (rows.length === 0)
     throw refuse(name, `no ${period} of ${source} has a value: check the signal's "calendar", "min" and "max"`)
   return { feed, period, dueAfterDays, history: ['time,value', ...rows, ''].join('\n') }
+}
+
+/**
+ * Whether a rail's file publishes a feed: one of its signals has the feed's source, period and expression. The feed's ID cannot be
+ * derived again, because it depends on the history, which is not on chain.
+ */
+export function publishesFeed(deps: SignalDeps & { catalogue: Catalogue }, book: Playbooks, feed: FeedSpec): boolean {
+  return Object.entries(book.signals).some(([name, signal]) => {
+    const { publish } = signal
+    if (!publish || findPeriod(feed) !== publish.period) return false
+    const cover = playbookSchema.parse({ ...ANY_COVER, signal: name, index: publish.index })
+    const own = { ...book, signals: { [name]: signal }, playbooks: { [name]: cover } }
+    try {
+      const written = compileDesign(own, name, { railName: 'rail', register: deps.register, feePercent: 0 })
+      const [phase] = readWritten(deps.catalogue, { ...written, pricing: {} }).phases
+      return (
+        phase?.params['expression'] === feed.params['expression'] && listOtherDatasets(deps, own, feed).length === 0
+      )
+    } catch (error) {
+      // Members can adopt a file that no plan has checked.
+      if (error instanceof NexusError) return false
+      throw error
+    }
+  })
 }
 
 /** One row for each period of the history that has a value. */

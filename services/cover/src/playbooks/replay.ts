@@ -20,6 +20,7 @@ import { resultsPlanText } from '../plan/results/words.ts'
 import { withSalePrice } from '../pricing/price.ts'
 import { gapNote } from '../sheet/gap-report.ts'
 import { compileDesign, compilePlan, compileWarning, type DesignContext } from './compile.ts'
+import { requireJointTriggerInPast } from './member-weights.ts'
 import { replayWarning } from './replay-warning.ts'
 import { compileResults } from './results.ts'
 import { type Playbook, type PlaybookOf, type Playbooks, playbookSchema } from './schema.ts'
@@ -63,8 +64,11 @@ const listed = (all: readonly string[]): string =>
 export async function replayPlaybooks(book: Playbooks, context: ReplayContext): Promise<Replay[]> {
   const reports = new Map<string, Report>()
   async function reportOf(cover: string): Promise<Report> {
-    const report =
-      reports.get(cover) ?? (await backtest(withSalePrice(await studyOf(book, cover, context), context.year)))
+    const known = reports.get(cover)
+    if (known) return known
+    const study = await studyOf(book, cover, context)
+    if (study.design.written.indexPin) await requireJointTriggerInPast(study)
+    const report = await backtest(withSalePrice(study, context.year))
     reports.set(cover, report)
     return report
   }

@@ -3,10 +3,11 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { type Chain, headOf, readChain } from '@nexus/runtime/chain/chain'
 import { permanentBlock } from '@nexus/runtime/chain/finality'
+import { readTermsStore } from '../onchain/terms-store.ts'
 import type { ObtainedInput, ReadMembers } from '../packs/fetch.ts'
 import type { Sources } from '../packs/sources-config.ts'
 import { describeEntry, findEvidenceAccess, trustsAttestations } from './access.ts'
-import { EVIDENCE_LICENCE, readIndexPin } from './pin.ts'
+import { EVIDENCE_LICENCE, type IndexPin, readIndexPin } from './pin.ts'
 import { readIndex } from './read.ts'
 import { type IndexReading, listAwaited, type MemberReading } from './rows.ts'
 import { tableName, writeTable } from './table.ts'
@@ -15,10 +16,12 @@ import { tableName, writeTable } from './table.ts'
 export interface FollowedChain {
   chain: Chain
   registry: Hex
+  /** It names the network's terms store. */
+  coverPools?: Hex | undefined
   fromBlock: number | bigint
 }
 
-/** How a service with a chain obtains the inputs of an index. It reads only the registry in which it anchors. */
+/** How a service with a chain obtains the inputs of an index. It reads only its own network's registry and terms store. */
 export const memberReader =
   (chains: readonly FollowedChain[], sources: Sources): ReadMembers =>
   async (feed, window, anchoredAt) => {
@@ -37,6 +40,7 @@ export const memberReader =
         'no-access',
         `the index reads consent at an unknown attestation service. If that is a true EAS, add to "sources": ${describeEntry(pin)}`,
       )
+    await requireOwnStore(home, pin)
     const asOf = anchoredAt ?? (await readFinalizedTime(home.chain))
     const reading = await readIndex(
       { client: home.chain.client, chainId: pin.chainId, fromBlock: BigInt(home.fromBlock) },
@@ -44,6 +48,14 @@ export const memberReader =
     )
     return reading.members.map(member => toInput(reading, member, anchoredAt === undefined))
   }
+
+/** Whoever controls another store could make it fail, and so stop a payout. @throws NexusError `no-access` */
+async function requireOwnStore({ chain, coverPools }: FollowedChain, { termsStore }: IndexPin): Promise<void> {
+  if (!coverPools) throw inputError('no-access', "an index needs the network's terms store: set chain.coverPools")
+  const own = await readChain(() => readTermsStore(chain, coverPools))
+  if (own.toLowerCase() !== termsStore)
+    throw inputError('no-access', `the index reads the terms store ${termsStore}, and this network's is ${own}`)
+}
 
 /** @throws NexusError `chain-unavailable`, retryable */
 async function readFinalizedTime(chain: Chain): Promise<number> {

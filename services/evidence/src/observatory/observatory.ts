@@ -212,7 +212,12 @@ function assemble(
     const file = isFirst ? config.databaseFile : `${config.databaseFile}.${chainId}`
     const database = keep('database', openStore(file, migrations))
     const chain = isFirst ? firstChain : connectChain(settings)
-    followed.push({ chain, registry: settings.registry, fromBlock: settings.fromBlock })
+    followed.push({
+      chain,
+      registry: settings.registry,
+      coverPools: settings.coverPools,
+      fromBlock: settings.fromBlock,
+    })
     const registry = createRegistry(chain, database, {
       address: settings.registry,
       capsRegistry: settings.capsRegistry,

@@ -1,5 +1,3 @@
-import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { fromHex, type Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
@@ -7,6 +5,7 @@ import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
 import { type Chain, readChain } from '@nexus/runtime/chain/chain'
 import { queues } from '@nexus/runtime/service/queues'
 import { readFeedEvents } from '../onchain/feed-events.ts'
+import { readTermsStore } from '../onchain/terms-store.ts'
 
 /** Null: the published bytes are no feed specification. Anyone can publish any bytes. @throws NexusError retryable */
 export type ReadFeed = (feedId: Hex) => Promise<FeedSpec | null>
@@ -21,16 +20,8 @@ function parseFeed(feedId: Hex, specification: Hex): FeedSpec | null {
 }
 
 /** Reads the specifications of feeds from the terms store behind `coverPools`, each once. */
-export function publishedFeeds(chain: Chain, coverPools: Hex): ReadFeed {
-  const { client } = chain
-  return storedFeeds(chain, async () =>
-    client.readContract({
-      address: await client.readContract({ address: coverPools, abi: coverPoolsAbi, functionName: 'products' }),
-      abi: coverProductsAbi,
-      functionName: 'termsStore',
-    }),
-  )
-}
+export const publishedFeeds = (chain: Chain, coverPools: Hex): ReadFeed =>
+  storedFeeds(chain, () => readTermsStore(chain, coverPools))
 
 /** The same for a terms store that is found in another way. */
 export function storedFeeds({ client, config }: Chain, findStore: () => Promise<Hex>): ReadFeed {

@@ -191,7 +191,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   })
   const collection = openCollection(config.storeDir)
   const sourceClock = chooseSourceClock(clock, { chainId: config.chain.chainId, head: () => registry.head() })
-  const readMembers = memberReader([{ chain, registry: config.chain.registry, fromBlock }], config.sources)
+  const readMembers = memberReader([{ chain, registry: config.chain.registry, coverPools, fromBlock }], config.sources)
   const obtain =
     deps.obtain ?? obtainFrom(catalogue, config.sources, sourceClock, readStations, collection, readMembers)
 

@@ -8,9 +8,10 @@ import { offerDesign } from '@nexus/cover/design/offers'
 import { compileDesign } from '@nexus/cover/playbooks/compile'
 import { listOtherDatasets } from '@nexus/cover/playbooks/feed-signals'
 import { describeMemberFeed } from '@nexus/cover/playbooks/member-feed'
-import { compilePublished, type PublishedSignal } from '@nexus/cover/playbooks/published-feed'
+import { compilePublished, type PublishedSignal, publishesFeed } from '@nexus/cover/playbooks/published-feed'
+import { replayPlaybooks } from '@nexus/cover/playbooks/replay'
 import { resolvePlaybooks } from '@nexus/cover/playbooks/resolve'
-import { playbookFields } from '@nexus/cover/playbooks/schema'
+import { playbookFields, playbooksSchema } from '@nexus/cover/playbooks/schema'
 import { listSignalSources } from '@nexus/cover/playbooks/sources'
 import { findIndexStop } from '@nexus/cover/sale/check-index'
 import { parseTerms } from '@nexus/cover/terms/terms'
@@ -129,6 +130,49 @@ describe('a regional index', () => {
     expect(() => region({}, { steps: unbounded })).to.throw('with "hills" at 6200')
   })
 
+  it('refuses a cover that one member can trigger while the others have a usual season', async () => {
+    const replay = (pays: string, steps: string[]) =>
+      replayPlaybooks(region({ pays }, { steps }), context).then(
+        ([one]) => one?.text,
+        error => error.message,
+      )
+    const weigh = (...weights: number[]) => NAMES.map((name, n) => `${weights[n]} * sum(${name}_rain)`)
+    // The median March has 66 mm, or 97: the history has 12 of them.
+    expect(await replay('50: 0 %, 0: 100 %', weigh(0.9, 0.05, 0.05))).to.match(
+      /playbooks.dry: one member could trigger it: "north" .*\("coast" at 3.3, "hills" at 3.3\)/,
+    )
+    expect(await replay('39: 0 %, 0: 100 %', weigh(0.4, 0.3, 0.3))).to.include('It would have paid in 3 of 12')
+    expect(await replay('40: 0 %, 0: 100 %', weigh(0.4, 0.3, 0.3))).to.include('"north" can make it pay')
+    const capped = NAMES.map((name, n) => `${[90, 5, 5][n]} * clip(sum(${name}_rain) / 100, 0, 1)`)
+    expect(await replay('30: 0 %, 40: 100 %, 50: 0 %', capped)).to.include('"north" can make it pay')
+  })
+
+  it("takes a feed for a rail's only if its file publishes that source, period and expression", () => {
+    const isOf = (signal: object) => {
+      const { packs, signals, playbooks } = resolve({ signals: { rain: signal } })
+      const adopted = JSON.parse(JSON.stringify({ version: 5, name: 'North', packs, signals, playbooks }))
+      return publishesFeed({ catalogue, register: null }, playbooksSchema.parse(adopted), published.feed)
+    }
+    expect(isOf({ ...rain, publish })).to.equal(true)
+    for (const other of [
+      rain,
+      { ...rain, publish, url: 'https://coast.example/rain.csv' },
+      { ...rain, publish, history: 'coast.csv' },
+      { ...rain, publish: { ...publish, period: 'dekad' } },
+      { ...rain, publish: { ...publish, index: 'max(rain)' } },
+    ])
+      expect(isOf(other), JSON.stringify(other)).to.equal(false)
+  })
+
+  it("refuses a level that the member's feed cannot reach", () => {
+    const demand = (minLevel: number, feed: FeedSpec) => () =>
+      describeMemberFeed(catalogue, 'north', { evidence: { rail: 1, feed: toHex(1, { size: 32 }), minLevel } }, feed)
+    const stated = { ...published.feed, uncertainty: { value: '5 mm', source: 'the gauge' } }
+    expect(demand(2, published.feed)).to.throw('reaches at most level 1')
+    expect(demand(3, stated)).to.not.throw()
+    expect(demand(4, stated)).to.throw('reaches at most level 3')
+  })
+
   it('refuses a member that counts twice, or has no step of its own', () => {
     expect(() => region({}, { more: Object.fromEntries([member('hills', 0)]) })).to.throw('name the same rail')
     const last = 'north + coast + hills + 20 * (sum(north_rain) < 50)'
@@ -158,7 +202,7 @@ describe('a regional index', () => {
     const from = Date.parse('2027-03-01') / 1_000
     const earliest = from - 90 * DAY
     /** @param ends when each member has revoked; 0 if it has not, and null if it has never joined */
-    async function findStop(saleAt: number, ends: (number | null)[], attestations = address(103)) {
+    async function findStop(saleAt: number, ends: (number | null)[], others = {}) {
       const client = {
         getContractEvents: async ({ args }: { args: { attester: string } }) =>
           ends[Number(args.attester) - 1] === null ? [] : [{ args: { uid: args.attester } }],
@@ -170,7 +214,8 @@ describe('a regional index', () => {
           revocationTime: BigInt(ends[Number(uid) - 1] ?? 0),
         }),
       }
-      const network = { client, manifest: { chainId: 1, deployedAtBlock: 0, funding: { attestations } } }
+      const own = { registry: address(101), termsStore: address(102), funding: { attestations: address(103) } }
+      const network = { client, manifest: { chainId: 1, deployedAtBlock: 0, ...own, ...others } }
       const parts = [{ from, to: from + 31 * DAY, product: {}, fallbacks: [] }]
       return (
         await findIndexStop(
@@ -186,6 +231,8 @@ describe('a regional index', () => {
     expect(await findStop(earliest, [0, 0, null])).to.equal('member-absent')
     expect(await findStop(earliest, [0, earliest - 1, 0])).to.equal('member-absent')
     expect(await findStop(earliest, [0, earliest, 0])).to.equal(undefined)
-    expect(await findStop(earliest, [0, 0, 0], address(104))).to.equal('member-absent')
+    const other = address(104)
+    for (const others of [{ funding: { attestations: other } }, { registry: other }, { termsStore: other }])
+      expect(await findStop(earliest, [0, 0, 0], others)).to.equal('member-absent')
   })
 })

@@ -42,6 +42,7 @@ describe('an index over rails, on a registry and EAS', () => {
   let world: SimulatedChain
   let pin: IndexPin
   let fund: FeedSpec
+  let coverPools: Hex
   let snapshot: unknown
   let sequence = 0
   const request: SimulatedChain['request'] = (...args) => world.request(...args)
@@ -103,6 +104,8 @@ describe('an index over rails, on a registry and EAS', () => {
         attestations: await deploy(easArtifact('EAS'), schemas),
       },
     )
+    const products = await deploy(ownArtifact('CoverProducts'), pin.registry, pin.termsStore)
+    coverPools = await deploy(ownArtifact('CoverPools'), products)
     fund = indexFeed(pin, FUND)
     await inRegistry('announceConfiguration', configuration.operators, configuration.pqKeyHashes, 3, 0)
     await send(registerConsentCall(schemas))
@@ -120,7 +123,7 @@ describe('an index over rails, on a registry and EAS', () => {
   function operator({ ask = request, confirmations = 1, registry = pin.registry } = {}) {
     const config = chainSchema.parse({ chainId: 31_337, rpcUrls: ['http://127.0.0.1:1'], confirmations })
     const chain = connectChain(config, transportTo(ask))
-    const readMembers = memberReader([{ chain, registry, fromBlock: 0 }], {})
+    const readMembers = memberReader([{ chain, registry, coverPools, fromBlock: 0 }], {})
     const obtain = obtainFrom(catalogue, {}, clock, undefined, undefined, readMembers)
     const readings = createOwnReadings({ catalogue, clock, compute, obtain })
     const asked = { catalogue, window: JUNE, sequence: 1, clock: { nowSeconds: () => 0 }, readMembers, compute }
@@ -281,7 +284,7 @@ describe('an index over rails, on a registry and EAS', () => {
     expect(await failure(operator({ ask: failing }).produce())).to.be.oneOf(['chain-unavailable', 'chain-refused'])
   })
 
-  it("refuses a member's clamped or unpublished feed, and another registry than the operator's", async () => {
+  it("refuses a member's clamped or unpublished feed, and another registry or terms store than the operator's", async () => {
     const clamped = rainFeed('north', { payout: '100:1/1/1 200:0/0/0' })
     const members = [member('a', { rail: rails[0], feedId: feedIdOf(clamped) })]
     const feed = indexFeed({ ...pin, members }, { expression: 'sum(a)' })
@@ -289,6 +292,8 @@ describe('an index over rails, on a registry and EAS', () => {
     await publish(clamped)
     expect(await failure(operator().produce(feed))).to.equal('clamped-member')
     expect(await failure(operator({ registry: pin.termsStore }).produce())).to.equal('no-access')
+    const termsStore = await deploy(ownArtifact('TermsStore'), pin.registry)
+    expect(await failure(operator().produce(indexFeed({ ...pin, termsStore }, FUND)))).to.equal('no-access')
   })
 
   it('is a member of another index, whose level is the lowest of all', async () => {
