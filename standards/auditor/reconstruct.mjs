@@ -1017,16 +1017,20 @@ async function memberOf({ chain }, pin, { member: name, rail, feed, period, minE
   return { name, decimals, minEql: BigInt(Number.parseInt(minEql, 10)), hasConsent, periods }
 }
 
-/** A member's table at the time `now`. The rule is that of covers, in block time, with one deadline that nothing extends. */
-function tableOf({ name, decimals, minEql, hasConsent, periods }, { deadline, challenge }, now) {
-  const rules = { product: { minEql }, version: 3n, now, running: now, cutoff: 2n ** 40n, challenge, deadline }
+/** A member's table at the time `now`. The rule is that of covers, in block time, with a deadline that only void packs extend. */
+function tableOf({ name, decimals, minEql, hasConsent, periods }, { deadline: first, challenge }, now) {
+  const rules = { product: { minEql }, version: 3n, now, running: now, cutoff: 2n ** 40n, challenge }
   const rows = []
   let isAwaited = false
   for (const { time, packs } of periods) {
-    const live = packs.filter(
-      ({ listedAt, voidedAt }) => listedAt <= now && listedAt < deadline && (voidedAt === 0n || voidedAt > now),
-    )
-    const { reading, isOver } = countedIn(live, rules)
+    const live = []
+    let deadline = first
+    for (const pack of packs) {
+      if (pack.listedAt > now || pack.listedAt >= deadline) break
+      if (pack.voidedAt === 0n || pack.voidedAt > now) live.push(pack)
+      else deadline = least(greatest(deadline, pack.voidedAt + 14n * DAY), first + 42n * DAY)
+    }
+    const { reading, isOver } = countedIn(live, { ...rules, deadline })
     if (reading) rows.push({ ...reading, line: `${time},${decimalOf(reading.value, decimals)},${reading.aepId}` })
     isAwaited ||= !isOver
   }
@@ -1064,9 +1068,9 @@ async function membersOf(f, pack) {
   const digestOf = files =>
     hex(sha256(utf8(canonical(Object.fromEntries(files.map(([name, bytes]) => [name, hex(sha256(bytes))]))))))
   const packed = digestOf([...pack].filter(([name]) => name.startsWith('inputs/')))
-  // Operators read before they anchor, so the tables may be those of the second before a void of the last hour.
+  // Operators read before they anchor, so the tables may be those of the second before any earlier void.
   const voids = members.flatMap(({ periods }) => periods.flatMap(({ packs }) => packs.map(({ voidedAt }) => voidedAt)))
-  const times = [anchor.at, ...voids.filter(at => anchor.at - 3600n < at && at <= anchor.at).map(at => at - 1n)]
+  const times = [anchor.at, ...voids.filter(at => at > 0n && at <= anchor.at).map(at => at - 1n)]
   const readings = times.map(now => {
     const tables = members.map(member => tableOf(member, rules, now))
     const awaited = tables.filter(({ isAwaited }) => isAwaited).map(({ name }) => name)

@@ -68,7 +68,7 @@ async function readFinalizedTime(chain: Chain): Promise<number> {
 }
 
 /** @param isToSign a pack that a newer block has voided then makes the index wait, because its anchor would come later still */
-function toInput({ pin, asOf, deadline }: IndexReading, member: MemberReading, isToSign: boolean): ObtainedInput {
+function toInput({ pin, asOf }: IndexReading, member: MemberReading, isToSign: boolean): ObtainedInput {
   const { variable, feedId, rows, voidTimes } = member
   const isVoided = isToSign && rows.some(row => row.kind === 'counts' && row.pack.voidedAt !== null)
   return {
@@ -79,7 +79,7 @@ function toInput({ pin, asOf, deadline }: IndexReading, member: MemberReading, i
     // The chain's time ends the wait for a missing member. No machine's clock does.
     retrievedAt: new Date(asOf * 1_000).toISOString(),
     waitingFor: [
-      ...listAwaited({ members: [member], deadline }),
+      ...listAwaited({ members: [member] }),
       ...(isVoided ? [`a block that is not final yet voids evidence of the member ${variable}`] : []),
     ],
     voidTimes,

@@ -90,7 +90,7 @@ export async function readIndex(chain: IndexChain, { feed, window, asOf: asked }
 
   const members: MemberReading[] = []
   for (const member of pin.members) members.push(await readMember(member))
-  return { pin, asOf, deadline, members }
+  return { pin, asOf, members }
 }
 
 /** The specification gives the decimals, and shows that the feed is not clamped. */

@@ -3,9 +3,10 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Window } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { countWindow, judge, type ListedPack, type Rules } from '@nexus/runtime/pools/rules'
+import { countWindow, judge, type ListedPack, REOPEN_SECONDS, type Rules } from '@nexus/runtime/pools/rules'
 import { listPeriods, type Period } from '../scope/repeats.ts'
 import type { Consent } from './consent.ts'
+import { MAX_EXTENSION_DAYS } from './mark.ts'
 import type { IndexMember, IndexPin } from './pin.ts'
 
 /** Each period costs requests to the chain, and strangers choose windows. Two years of days fit. */
@@ -29,7 +30,8 @@ export type MemberRow = Window &
   (
     | { kind: 'counts'; pack: MemberPack }
     | { kind: 'missing'; why: 'no-consent' | 'no-pack' | 'void' | 'not-accepted' }
-    | { kind: 'open'; why: 'no-pack' | 'not-final' }
+    | { kind: 'open'; why: 'not-final' }
+    | { kind: 'open'; why: 'no-pack'; deadline: number }
   )
 
 export interface MemberReading extends IndexMember {
@@ -49,8 +51,6 @@ export interface IndexReading {
   pin: IndexPin
   /** Block time. */
   asOf: number
-  /** Only packs that were anchored before this block time count. */
-  deadline: number
   members: readonly MemberReading[]
 }
 
@@ -72,8 +72,22 @@ export function listMemberPeriods(period: Period, { from, to }: Window): Window[
 export interface PeriodRules {
   minEql: number
   challengeSeconds: number
+  /** Before any extension. */
   deadline: number
   asOf: number
+}
+
+/** The packs that came in time, and the period's deadline. Each void pack leaves time for its replacement. */
+function selectTimely(packs: readonly MemberPack[], { deadline: first, asOf }: PeriodRules) {
+  const timely: MemberPack[] = []
+  let deadline = first
+  for (const pack of packs) {
+    if (pack.anchoredAt > asOf || pack.anchoredAt >= deadline) break
+    timely.push(pack)
+    if (pack.voidedAt !== null && pack.voidedAt <= asOf)
+      deadline = Math.min(Math.max(deadline, pack.voidedAt + REOPEN_SECONDS), first + MAX_EXTENSION_DAYS * DAY)
+  }
+  return { timely, deadline }
 }
 
 /**
@@ -81,7 +95,8 @@ export interface PeriodRules {
  * @param packs all that have exactly this window, in the order of their anchoring
  */
 export function judgePeriod(period: Window, packs: readonly MemberPack[], periodRules: PeriodRules): MemberRow {
-  const { minEql, challengeSeconds, deadline, asOf } = periodRules
+  const { minEql, challengeSeconds, asOf } = periodRules
+  const { timely, deadline } = selectTimely(packs, periodRules)
   const rules: Rules = {
     version: 3,
     product: { minEql, acceptsProvisional: false, paysAnyReading: false },
@@ -94,38 +109,35 @@ export function judgePeriod(period: Window, packs: readonly MemberPack[], period
     runningTime: asOf,
     payoutAt: () => 0n,
   }
-  // A cover waits longer for the successor of a void pack. An index has one deadline, so later packs are not passed on.
-  const listed = packs
-    .filter(({ anchoredAt }) => anchoredAt <= asOf && anchoredAt < deadline)
-    .map(({ anchoredAt, voidedAt, ...pack }): ListedPack => {
-      const isVoid = voidedAt !== null && voidedAt <= asOf
-      return { ...pack, listedAt: anchoredAt, isVoid, disputeSeconds: 0, disputedAt: null, replaceBy: null }
-    })
+  const listed = timely.map(({ anchoredAt, voidedAt, ...pack }): ListedPack => {
+    const isVoid = voidedAt !== null && voidedAt <= asOf
+    return { ...pack, listedAt: anchoredAt, isVoid, disputeSeconds: 0, disputedAt: null, replaceBy: null }
+  })
   const { counted } = countWindow(rules, listed)
   const pack = packs.find(({ aepId }) => aepId === counted?.aepId)
   if (pack) return { ...period, kind: 'counts', pack }
   const standings = listed.map(one => judge(rules, one, asOf))
   if (standings.includes('not final') || standings.includes('final'))
     return { ...period, kind: 'open', why: 'not-final' }
-  if (asOf < deadline) return { ...period, kind: 'open', why: 'no-pack' }
+  if (asOf < deadline) return { ...period, kind: 'open', why: 'no-pack', deadline }
   const why = standings.includes('void') ? 'void' : standings.length > 0 ? 'not-accepted' : 'no-pack'
   return { ...period, kind: 'missing', why }
 }
 
-/** Operators read before they sign and anchor. So an index's pack may rest on a pack that became void this long before its anchor. */
-export const SIGNING_SECONDS = 3_600
-
-/** The other times as of which an anchored index may truly have been read: the second before each void of its last hour. */
+/**
+ * The other times as of which an anchored index may truly have been read: the second before each earlier void. Signatures do not expire,
+ * so signers cannot know how much later they are anchored.
+ */
 export const listEarlierTimes = (voidTimes: readonly number[], anchoredAt: number): number[] =>
-  [...new Set(voidTimes)].filter(at => anchoredAt - SIGNING_SECONDS < at && at <= anchoredAt).map(at => at - 1)
+  [...new Set(voidTimes)].filter(at => at <= anchoredAt).map(at => at - 1)
 
 /** Why a reading gives no index yet, one sentence for each member that it waits for. Empty once its tables are settled. */
-export const listAwaited = ({ members, deadline }: Pick<IndexReading, 'members' | 'deadline'>): string[] =>
+export const listAwaited = ({ members }: Pick<IndexReading, 'members'>): string[] =>
   members.flatMap(({ variable, rows }) => {
     const open = rows.find(row => row.kind === 'open')
     if (!open) return []
     const period = `${formatDay(open.from)} to ${formatDay(open.to - 1)}`
     return open.why === 'not-final'
       ? `the evidence of the member ${variable} for ${period} is not final yet`
-      : `the member ${variable} can anchor its evidence for ${period} until ${formatUtcSeconds(deadline)}`
+      : `the member ${variable} can anchor its evidence for ${period} until ${formatUtcSeconds(open.deadline)}`
   })

@@ -1,7 +1,7 @@
 /** How long after a window the data of a feed come. Alarms and reporting deadlines follow from it. */
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
-import { isIndexFeed } from '../indices/mark.ts'
+import { isIndexFeed, MAX_EXTENSION_DAYS } from '../indices/mark.ts'
 import type { Catalogue } from './create-catalogue.ts'
 import { type FeedDataset, listDatasets, listSignedDatasets, PLAN } from './feed-sources.ts'
 import { findGridSource } from './grid-sources.ts'
@@ -15,8 +15,6 @@ const REST_OF_PERIOD: Partial<Record<SourceInterval, number>> = { week: 6, month
 const DEFAULT_GAP_DAYS = 30
 /** A service that still fails so long after its data were due gives way to its fallback. */
 export const OUTAGE_DAYS = 14
-/** An index waits for a member's pack through a dispute and its extension. */
-const MEMBER_DISPUTE_DAYS = 28
 
 /** Strangers write feeds, so a number of days can be any text. */
 const readDays = (value: unknown): number => (/^\d{1,5}$/.test(`${value}`) ? Number(value) : 0)
@@ -79,7 +77,7 @@ export const expectedWaitSeconds = (catalogue: Catalogue, feed: FeedSpec): numbe
 /** The longest that an operator may wait after a window. Operators who hold different answers of a source agree only when that hold ends. */
 export function longestWaitSeconds(catalogue: Catalogue, feed: FeedSpec): number {
   if (feed.source.adapter === PLAN) return DAY
-  if (isIndexFeed(feed)) return gapSeconds(feed) + MEMBER_DISPUTE_DAYS * DAY
+  if (isIndexFeed(feed)) return gapSeconds(feed) + MAX_EXTENSION_DAYS * DAY
   const isRevised = listDatasets(feed).some(source => describeDelay(catalogue, feed, source).isRevised)
   const hasFallback = listDatasets(feed).some(({ part }) => part?.endsWith('-fallback'))
   return expectedWaitSeconds(catalogue, feed) + Math.max(isRevised ? HOLD_DAYS : 0, hasFallback ? OUTAGE_DAYS : 0) * DAY

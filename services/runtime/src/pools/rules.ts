@@ -19,7 +19,7 @@ export const FALLBACK_SECONDS = 30 * DAY
 /** The time for the next committee to replace false evidence. */
 export const REPLACE_SECONDS = 28 * DAY
 /** The least time to sign a window again after its pack was voided. */
-const REOPEN_SECONDS = 14 * DAY
+export const REOPEN_SECONDS = 14 * DAY
 /** Also the length of an extension. */
 const DISPUTE_SECONDS = 14 * DAY
 const BRIEF_DISPUTE_SECONDS = 4 * DAY

@@ -226,13 +226,16 @@ describe('an index over rails, on a registry and EAS', () => {
     await moveTo(anchoredAt + 600)
     await leave(rails[0])
     await voidFinal(voided)
-    // Signed before the void, and anchored just after it.
+    // Signed before the void, and anchored just after it, or weeks later.
     await anchor(fund, report.value)
     await moveTo(DEADLINE)
+    expect(await operator().awaited()).to.match(/^the member b can anchor .* until 2090-07-17/)
+    await moveTo(anchoredAt + 15 * DAY)
     await anchor(fund, report.value)
+    await anchor(fund, report.value + 1n)
     expect(await kinds()).to.deep.equal(['450', 'void', '2000'])
     expect(await kinds(anchoredAt)).to.deep.equal(['450', '600', '2000'])
-    expect(await checkLater()).to.deep.equal(['agrees', 'agrees', 'false'])
+    expect(await checkLater()).to.deep.equal(['agrees', 'agrees', 'agrees', 'false'])
   })
 
   it('reads at a finalized block, and waits if a newer one voids a pack', async () => {

@@ -124,12 +124,14 @@ describe('a payout on an index over rails', () => {
       (await readRows('2012-03-01', to))?.find(row => row['evidence'] === aepId && row['rail'] === 3)?.['void since']
     expect([await voidOf('2012-03-19'), await voidOf('2013-01-01')]).to.deep.equal([null, voided])
 
-    // Operators read before they anchor, so they have an hour.
-    const justAfter = await region.anchorIndex()
-    await world.clock.moveBy(3_600)
-    const later = await region.anchorIndex()
-    expect((await derive(await payOn(justAfter.aepId, 20 * DAY))).failed).to.deep.equal([])
-    await expectRefused(await payOn(later.aepId), /member c has (a row for 2012-03-01|more than the packs that count)/)
+    // Operators read before they anchor, however long that takes.
+    await world.clock.moveBy(DAY)
+    const delayed = await region.anchorIndex()
+    // The replacement comes after the first deadline.
+    const replacement = await region.publish('c', 1, '7.5')
+    expect((await derive(await payOn(delayed.aepId, 20 * DAY))).failed).to.deep.equal([])
+    const replaced = await region.anchorIndex({ c: [replacement] })
+    expect((await derive(await payOn(replaced.aepId))).failed).to.deep.equal([])
   })
 
   it('is listed by `nexus report rails`, whose report is verified', async () => {

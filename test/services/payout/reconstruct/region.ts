@@ -269,6 +269,7 @@ async function setUp(world: Awaited<ReturnType<typeof startChain>>) {
     revised,
     ofLakes,
     packOf,
+    publish,
     anchorIndex,
     policies,
     earlyId: early.aepId,
