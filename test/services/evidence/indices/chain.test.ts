@@ -243,6 +243,8 @@ describe('an index over rails, on a registry and EAS', () => {
     const voided = await anchor(north, 450n)
     await anchor(coast, 600n)
     await anchor(hills, 2_000n)
+    // The anchors can share one second, and a reading is as of the second before its block.
+    await moveTo(JUNE.to + 3_600)
     await moveTo(JUNE.to + 2 * DAY)
     const careful = operator({ confirmations: 2 })
     expect(await careful.awaited()).to.contain('is not final yet')
