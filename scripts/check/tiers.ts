@@ -22,11 +22,7 @@ const QUICK_SECONDS = 6
 export const journeys = findTests('{deep,e2e,more,package,proofs}/**/*')
 
 /** The CI runs these whatever they cost. */
-const longInCi = findTests(
-  'e2e/{main-job,storm-pool,tour}',
-  'more/{mirror/mirror,starters-installed}',
-  'package/install',
-)
+const longInCi = findTests('e2e/{main-job,storm-pool,tour}', 'more/starters-installed', 'package/install')
 
 /** `npm test` runs these whatever they cost. */
 const longInQuick = findTests(
