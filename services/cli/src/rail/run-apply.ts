@@ -2,6 +2,7 @@
 
 import { stoppedLines, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
 import { applyRail, type PlannedVote, planRail, type RailDeps, type RailPlan } from '@nexus/deploy/rail/apply'
+import { EVIDENCE_DATASET } from '@nexus/evidence/indices/pin'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -15,6 +16,8 @@ import { emit } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { confirmAndExecute, type writeOptions } from '../shared/transact.ts'
 import { charterDeps } from './charter.ts'
+
+const ASK_OPERATORS = "after the vote, apply writes that request for the network's admin, as rail.services.json"
 
 export const createRailDeps = (network: CommandNetwork, railFile: string): RailDeps => ({
   ...charterDeps(railFile),
@@ -32,12 +35,13 @@ export const createRailDeps = (network: CommandNetwork, railFile: string): RailD
     const parameters = { manifest: network.manifest, account, pool, allowUnmeasured: true }
     const { poolId, calls, findings, offers } = await prepareRehearsedOpening(network.client, parameters)
     const rehearsals = offers.flatMap(({ rehearsal }) => rehearsal ?? [])
-    const feeds = rehearsals.flatMap(one => one.feeds)
+    // An index over rails has no past before its members have joined, so that is no news.
+    const feeds = rehearsals.flatMap(one => one.feeds).filter(({ dataset }) => dataset !== EVIDENCE_DATASET)
     return {
       poolId,
       calls,
       warnings: [
-        ...findings.map(({ message }) => message),
+        ...findings.map(({ code, message }) => (code === 'not-measured' ? `${message}: ${ASK_OPERATORS}` : message)),
         ...wouldHavePaidLines(rehearsals),
         ...stoppedLines(rehearsals),
         ...new Set(

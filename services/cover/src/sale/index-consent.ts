@@ -33,8 +33,8 @@ export async function findConsentStop(
   if (!pin) return { code: 'member-absent', remedy: 'Its index names no members of this network: choose another offer' }
   const absent = await listAbsentMembers(network, feed, pin, from)
   if (absent.length > 0) {
-    const timelocks = absent.map(({ rail }) => rail).join(', ')
-    const remedy = `The rails with these timelocks must vote for \`nexus rail join-index ${feedIdOf(feed)}\`: ${timelocks}`
+    const names = absent.map(({ variable, rail }) => `${variable} (the rail with the timelock ${rail})`).join(', ')
+    const remedy = `It waits for ${names}. A rail has joined once its proposal \`nexus rail join-index ${feedIdOf(feed)}\` is executed, which needs its vote and the seats' consent`
     return { code: 'member-absent', remedy }
   }
   const earliest = earliestSaleAt(from, pin)

@@ -120,7 +120,7 @@ async function readPackRows(
       ...head,
       ...nameRail(member),
       member: title,
-      value: periods.map(({ value }) => value ?? UNKNOWN).join(' '),
+      value: periods.map(({ value }) => value ?? UNKNOWN).join(', '),
       unit: unit || null,
       weight: weight ?? UNKNOWN,
       part: part ?? UNKNOWN,

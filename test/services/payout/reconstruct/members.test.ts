@@ -74,10 +74,10 @@ describe('a payout on an index over rails', () => {
     const columns = ['rail', 'name', 'member', 'value', 'weight', 'part', 'consent', 'packs', 'index value', 'state']
     const packs = (name: keyof Tables) => tables[name].map(packOf).join(' ')
     expect(rows.filter(row => row['evidence'] === aepId).map(row => columns.map(name => row[name]))).to.deep.equal([
-      [1, 'North', 'north', '20.5 24.5', '40', '40', 'given', packs('a'), '50', 'final'],
-      [2, 'Coast', 'coast', '60 0', '30', '30', 'leaving', packs('b'), '50', 'final'],
-      [3, 'Hills', 'hills', '7 unknown', '20', 'unknown', 'given', packs('c'), '50', 'final'],
-      [4, 'Lakes <b>', 'lakes', 'unknown unknown', '10', 'unknown', 'withdrawn', null, '50', 'final'],
+      [1, 'North', 'north', '20.5, 24.5', '40', '40', 'given', packs('a'), '50', 'final'],
+      [2, 'Coast', 'coast', '60, 0', '30', '30', 'leaving', packs('b'), '50', 'final'],
+      [3, 'Hills', 'hills', '7, unknown', '20', 'unknown', 'given', packs('c'), '50', 'final'],
+      [4, 'Lakes <b>', 'lakes', 'unknown, unknown', '10', 'unknown', 'withdrawn', null, '50', 'final'],
     ])
     expect(rows.find(row => row['evidence'] === earlyId)?.['state']).to.equal('final, not confirmed by its members')
     const before = (await readRows('2011-12-01', '2012-02-01')) ?? []
