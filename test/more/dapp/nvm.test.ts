@@ -422,6 +422,7 @@ describe('the seats of the NVM', function () {
     await inspectPage(page, 'nvm-late-twin')
     await toGovernance()
 
+    const second = await newest()
     await arrive(seat(0))
     // It knows the true nonce, as another node of a load balancer does. It catches up when it is asked for that a second time.
     let asked = 0
@@ -431,8 +432,11 @@ describe('the seats of the NVM', function () {
       return method === 'eth_blockNumber' && asked < 2 ? before : result
     })
     await press('See what it does')
-    await says('The same payment is open already, or was proposed in the last 21 days.')
+    await press('Continue with Test Wallet')
+    const outcome = view.locator('.sending').locator('.done, [role=alert]').first()
+    expect(await outcome.textContent()).to.match(/open already|still open/)
     expect(asked, 'the page waited').to.be.at.least(2)
+    expect((await newest()).id).to.equal(second.id)
     await page.unrouteAll({ behavior: 'ignoreErrors' })
     await toGovernance()
   })
