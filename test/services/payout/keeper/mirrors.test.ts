@@ -46,6 +46,9 @@ const soon = (what: string, ask: () => Promise<unknown> | unknown) =>
 /** An outbox at home, and its mirror on a chain of its own. */
 async function twoChains() {
   const w = await mirrorWorld()
+  // Earlier tests have moved the clock at home, and evidence has its age by the second chain's.
+  const now = await time.latest()
+  if (now > (await second.networkHelpers.time.latest())) await second.networkHelpers.time.increaseTo(now)
   await second.networkHelpers.setCode(SINGLETON_FACTORY, await ethers.provider.getCode(SINGLETON_FACTORY))
   const mailbox = await second.ethers.deployContract('TestMailbox', [AWAY, FEE])
   const route = { ...w.route, destination: { chainId: SECOND, domain: AWAY, mailbox: mailbox.target } }
