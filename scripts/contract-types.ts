@@ -28,6 +28,10 @@ const abiName = (contract: string): string => `${contract.replace(/^(ERC|.)/, st
 
 const toDeclaration = (code: string): string => ts.transpileDeclaration(code, {}).outputText
 
+/** TypeChain calls a nested struct by its name, which only the contract's own file declares. */
+const withoutStructNames = (abi: Artifact['abi']): unknown =>
+  JSON.parse(JSON.stringify(abi, (key, value) => (key === 'internalType' ? undefined : value)))
+
 export function writeContractTypes(folder: string): void {
   const contracts = currentContracts()
   const abis = contracts.map(
@@ -67,7 +71,8 @@ function writeTypechain(contracts: readonly Artifact[], folder: string): void {
   ]
   for (const { contractName: name, abi } of contracts) {
     const contract = parse(abi, name, extractDocumentation('{}'))
-    const inputs = generateInputTypes(contract.constructor[0]?.inputs ?? [], { useStructs: false })
+    const [creation] = parse(withoutStructNames(abi), name).constructor
+    const inputs = generateInputTypes(creation?.inputs ?? [], { useStructs: false })
     const typings = codegenContractTypings(contract, { node16Modules: true })
     write(join(folder, `${name}.d.ts`), toDeclaration(typings).replace(/^ +/gm, ''))
     code.push(
