@@ -34,6 +34,7 @@ const RACES: Readonly<Record<string, readonly string[]>> = {
     'Nvm_AlreadyOpened',
     'Orders_Issued',
     'Orders_NothingToDo',
+    'Outbox_AlreadySent',
     'Panels_Drawn',
     'Pause_AlreadyExtended',
     'Policies_AlreadyHeld',
