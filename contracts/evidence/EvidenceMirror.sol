@@ -63,13 +63,15 @@ contract EvidenceMirror is IEvidenceMirror, EIP712 {
     }
 
     /// @inheritdoc IEvidenceMirror
-    function handle(uint32 origin, bytes32 sender, bytes calldata body) external {
+    function handle(uint32 origin, bytes32 sender, bytes calldata message) external {
         if (msg.sender != mailbox) revert Mirror_NotMailbox(msg.sender);
         if (origin != homeDomain || uint256(sender) != uint160(outbox)) revert Mirror_NotOutbox(origin, sender);
+        uint64 lastRetraction = uint64(bytes8(message[:8]));
+        bytes calldata body = message[8:];
         Entry memory entry = abi.decode(body, (Entry));
         bytes32 entryHash = keccak256(body);
         isBridged[entryHash] = true;
-        if (entry.state == AnchorState.Void && entry.number > doubtedUntil) doubtedUntil = entry.number;
+        if (lastRetraction > doubtedUntil) doubtedUntil = lastRetraction;
         emit Bridged(entry.number, entryHash);
     }
 

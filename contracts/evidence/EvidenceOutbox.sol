@@ -26,6 +26,7 @@ contract EvidenceOutbox is IEvidenceOutbox {
 
     /// @inheritdoc IEvidenceOutbox
     uint64 public count;
+    uint64 private _lastRetraction;
     /// @inheritdoc IEvidenceOutbox
     bytes32 public committee;
     /// @inheritdoc IEvidenceOutbox
@@ -64,6 +65,7 @@ contract EvidenceOutbox is IEvidenceOutbox {
         count = entry.number;
         committee = entry.committee;
         if (AepId.unwrap(aepId) != 0) sentAs[aepId] = entry.state;
+        if (entry.state == AnchorState.Void) _lastRetraction = entry.number;
         _isSent[entryHash] = true;
         emit Sent(entry.number, entryHash, body);
         _dispatch(body);
@@ -78,7 +80,7 @@ contract EvidenceOutbox is IEvidenceOutbox {
 
     /// @inheritdoc IEvidenceOutbox
     function quote(AepId aepId) external view returns (uint256 feeWei) {
-        return _feeOf(abi.encode(_nextEntry(aepId)));
+        return _feeOf(_messageOf(abi.encode(_nextEntry(aepId))));
     }
 
     /// @inheritdoc IEvidenceOutbox
@@ -108,15 +110,21 @@ contract EvidenceOutbox is IEvidenceOutbox {
     }
 
     function _dispatch(bytes memory body) private {
-        uint256 feeWei = _feeOf(body);
+        bytes memory message = _messageOf(body);
+        uint256 feeWei = _feeOf(message);
         if (msg.value < feeWei) revert Outbox_FeeShort(msg.value, feeWei);
         // Some of the bridge's hooks refuse ether above the fee, and others keep it.
-        MAILBOX.dispatch{value: feeWei}(DESTINATION_DOMAIN, _recipient(), body, _options());
+        MAILBOX.dispatch{value: feeWei}(DESTINATION_DOMAIN, _recipient(), message, _options());
         if (msg.value > feeWei) Address.sendValue(payable(msg.sender), msg.value - feeWei);
     }
 
-    function _feeOf(bytes memory body) private view returns (uint256) {
-        return MAILBOX.quoteDispatch(DESTINATION_DOMAIN, _recipient(), body, _options());
+    /// @dev INV-EV-35. Otherwise anyone could resend a lost value without its lost retraction, and have it read.
+    function _messageOf(bytes memory body) private view returns (bytes memory) {
+        return abi.encodePacked(_lastRetraction, body);
+    }
+
+    function _feeOf(bytes memory message) private view returns (uint256) {
+        return MAILBOX.quoteDispatch(DESTINATION_DOMAIN, _recipient(), message, _options());
     }
 
     function _recipient() private view returns (bytes32) {

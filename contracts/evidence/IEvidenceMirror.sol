@@ -43,16 +43,16 @@ interface IEvidenceMirror {
     error Mirror_SignaturesMismatch(uint256 operators, uint256 signatures);
     /// @notice Fewer operators than the quorum have signed this entry.
     error Mirror_QuorumMissed(uint256 signatures, uint256 quorum);
-    /// @notice The bridge has delivered a retraction. Nothing can be read until the entry with its number is accepted.
+    /// @notice The bridge has announced a retraction. Nothing can be read until the entry with its number is accepted.
     error Mirror_RetractionPending(uint64 number, uint64 accepted);
 
     /// @notice Notes that the bridge has delivered an entry, in any order. Only the mailbox can call. It takes no ether,
     /// because none could leave again.
     /// @param origin the bridge's number for the chain that the message comes from
     /// @param sender the contract that sent the message, padded on the left
-    /// @param body the bytes of an `Entry`
+    /// @param message eight bytes with the number of the outbox's last retraction, or 0, and then the bytes of an `Entry`
     /// @custom:reverts Mirror_NotMailbox, Mirror_NotOutbox
-    function handle(uint32 origin, bytes32 sender, bytes calldata body) external;
+    function handle(uint32 origin, bytes32 sender, bytes calldata message) external;
 
     /// @notice Makes the next entry count. Anyone can call: only the two witnesses matter.
     /// @param body the bytes of an `Entry`, as in the outbox's `Sent`
@@ -100,7 +100,7 @@ interface IEvidenceMirror {
     /// @notice Returns the number of the last accepted entry, or 0.
     function count() external view returns (uint64);
 
-    /// @notice Returns the highest number of a retraction that the bridge has delivered, or 0. Reads revert while `count` is lower.
+    /// @notice Returns the highest number of a retraction that the bridge has announced, or 0. Reads revert while `count` is lower.
     function doubtedUntil() external view returns (uint64);
 
     /// @notice Returns the hash of the committee that must witness the next entry.

@@ -75,8 +75,8 @@ interface IEvidenceOutbox {
     function send(AepId aepId) external payable;
 
     /// @notice Gives an entry to the bridge again, for when its message cannot be delivered. It makes no new entry, so the
-    /// operators' signatures still count, and a second delivery changes nothing. Anyone can call. The caller pays the
-    /// bridge's fee, and gets back any ether above it.
+    /// operators' signatures still count. Like every message, it announces the last retraction, which stops the mirror's
+    /// reads until it is accepted. Anyone can call. The caller pays the bridge's fee, and gets back any ether above it.
     /// @param body the `entry` of a `Sent` event
     /// @custom:reverts Outbox_NotSent, Outbox_FeeShort
     function resend(bytes calldata body) external payable;

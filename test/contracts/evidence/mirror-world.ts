@@ -15,6 +15,7 @@ import {
   networkHelpers,
   type Report,
   roles,
+  State,
   ZeroAddress,
 } from './world.ts'
 
@@ -126,8 +127,11 @@ export async function mirrorWorld(n = 4) {
 
   /** Delivers what the bridge says, true or not. */
   function bridge(body: string, { origin = HOME, sender = outbox.target, recipient = mirror.target } = {}) {
-    const types = ['uint8', 'uint32', 'uint32', 'uint256', 'uint32', 'uint256', 'bytes']
-    return away.process('0x', ethers.solidityPacked(types, [3, 2 ** 31, origin, sender, AWAY, recipient, body]))
+    const { number, state } = readEntry(body)
+    const retraction = state === State.void ? number : 0
+    const types = ['uint8', 'uint32', 'uint32', 'uint256', 'uint32', 'uint256', 'uint64', 'bytes']
+    const fields = [3, 2 ** 31, origin, sender, AWAY, recipient, retraction, body]
+    return away.process('0x', ethers.solidityPacked(types, fields))
   }
 
   /** Signs with the smallest quorum. `other` replaces fields of the domain or of the witness. */

@@ -85,8 +85,8 @@ describe('EvidenceOutbox (INV-EV-32)', () => {
     expect(readEntry(body)).to.deep.equal(entry)
     const [event] = await outbox.queryFilter(outbox.filters.Sent(1))
     expect(event?.args.entryHash).to.equal(keccak256(body))
-    const types = ['uint32', 'uint256', 'uint32', 'uint256', 'bytes']
-    const addressed = ethers.solidityPacked(types, [HOME, outbox.target, AWAY, mirror.target, body])
+    const types = ['uint32', 'uint256', 'uint32', 'uint256', 'uint64', 'bytes']
+    const addressed = ethers.solidityPacked(types, [HOME, outbox.target, AWAY, mirror.target, 0, body])
     expect(ethers.dataSlice(message, 5)).to.equal(addressed)
     expect([await outbox.count(), await outbox.sentAs(aepId)]).to.deep.equal([1n, State.final])
   })
@@ -310,6 +310,32 @@ describe('A retraction on an EvidenceMirror (INV-EV-35)', () => {
     await refuses(feed.latestAnswer(), mirror, 'Mirror_RetractionPending', 3, 2)
     await accept(retraction.body)
     expect([await mirror.stateOf(lie), await mirror.stateOf(other)]).to.deep.equal([State.void, State.final])
+  })
+
+  it('comes with every later message, so that nobody revives a lost value without its lost retraction', async () => {
+    const { outbox, mirror, feed, gateway, consumer, home, away, aepId, body, send, accept, findFalse } = await sent()
+    async function resend(entry: string) {
+      await outbox.resend(entry, { value: FEE })
+      await away.process('0x', (await home.queryFilter(home.filters.Dispatch())).at(-1)?.args.message ?? '0x')
+      await accept(entry)
+    }
+    await findFalse(aepId)
+    const retraction = await send(aepId)
+    await resend(body)
+    await refuses(feed.latestAnswer(), mirror, 'Mirror_RetractionPending', 2, 1)
+    await refuses(gateway.deliver(consumer, aepId), mirror, 'Mirror_RetractionPending', 2, 1)
+    await resend(retraction.body)
+    expect(await mirror.stateOf(aepId)).to.equal(State.void)
+  })
+
+  it('stops reads although its own message is lost, once a later entry arrives', async () => {
+    const { mirror, away, finalize, copy, send, findFalse } = await load()
+    const [lie, other] = [await finalize(0, 315n), await finalize(0, 7n, { feedId: OTHER_FEED })]
+    await copy(lie)
+    await findFalse(lie)
+    await send(lie)
+    await away.process('0x', (await send(other)).message)
+    await refuses(mirror.stateOf(lie), mirror, 'Mirror_RetractionPending', 2, 1)
   })
 
   it('that the bridge made up stops the mirror, and voids nothing', async () => {

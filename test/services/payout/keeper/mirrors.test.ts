@@ -291,8 +291,9 @@ describe('the services of a mirror', () => {
     expect(last.map(body => readEntry(body).aepId)).to.deep.equal([packs[31], packs[0]])
     expect(await feesOf(w)).to.equal(33n * FEE)
 
-    const types = ['uint8', 'uint32', 'uint32', 'uint256', 'uint32', 'uint256', 'bytes']
-    const forged = [3, 2 ** 31, HOME, w.outbox.target, AWAY, w.mirror.target, alter(last[1] as string, { number: 99 })]
+    const types = ['uint8', 'uint32', 'uint32', 'uint256', 'uint32', 'uint256', 'uint64', 'bytes']
+    const body = alter(last[1] as string, { number: 99 })
+    const forged = [3, 2 ** 31, HOME, w.outbox.target, AWAY, w.mirror.target, 99, body]
     await w.mailbox.process('0x', ethers.solidityPacked(types, forged))
     await alarmWith('mirror-stalled', /the bridge has delivered a retraction with the number 99, .* only 33 entries/)
   })
