@@ -1,8 +1,8 @@
-// Brings what the project needs, then runs one of its scripts under the right Node. Plain JavaScript for any Node >= 18:
+// Brings what the project needs, then runs one of its scripts:
 //   node scripts/bootstrap.mjs SCRIPT [ARGUMENT …]
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { fail, installPackages, linkFetchedNode, rightNode, run, say } from '../services/runtime/src/install.mjs'
+import { fail, installPackages, requireNode, run, say } from '../services/runtime/src/install.mjs'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..')
 /** The command `nexus`, which needs no packages for development. */
@@ -10,13 +10,12 @@ const COMMAND = 'services/cli/src/main.ts'
 
 const [script, ...args] = process.argv.slice(2)
 if (!script) fail('usage', 'usage: node scripts/bootstrap.mjs SCRIPT [ARGUMENT …]', 2)
-const node = rightNode(path.join(root, '.node'))
+requireNode()
 try {
   // `npm ci` refuses a lock file that is out of date: the script that mends it must run before, and installs by itself.
-  if (script !== 'scripts/lock.ts') installPackages(root, { dev: script !== COMMAND }, node)
+  if (script !== 'scripts/lock.ts') installPackages(root, { dev: script !== COMMAND })
 } catch (error) {
   say(error.message)
   fail('install-failed', 'npm did not succeed (see above). Is the npm registry reachable?', 75)
 }
-linkFetchedNode(root, node)
-run(node, path.join(root, script), args)
+run(path.join(root, script), args)

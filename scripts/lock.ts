@@ -19,7 +19,6 @@ interface LockedPackage {
   os?: string[]
   cpu?: string[]
   libc?: string[]
-  engines?: Record<string, string>
 }
 
 const systems = ['darwin', 'linux', 'win32', 'android', 'freebsd', 'openbsd', 'netbsd', 'sunos', 'aix', 'openharmony']
@@ -74,8 +73,6 @@ function updateLock(folder: string, ...options: string[]): void {
       added++
     }
   }
-  // npm silently skips an optional package that wants a newer Node than its own. Nexus brings that Node, and then needs the package.
-  for (const entry of Object.values(lock.packages)) if (entry.optional && entry.os) delete entry.engines
   // This is npm's order, so that `npm install` changes nothing.
   lock.packages = Object.fromEntries(Object.entries(lock.packages).sort(([a], [b]) => a.localeCompare(b, 'en')))
   writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`)

@@ -1,6 +1,6 @@
 # One image for all services. The build context is the folder of the npm package:
 #   docker build --file "$PACKAGE/dist/deploy/operate/Dockerfile" --tag nexus "$PACKAGE"
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 COPY . /package
 # A container fetches nothing when it starts. graph-node, which an indexer needs, is packaged for x64 only.
 RUN node /package/nexus node prepare --out /opt/nexus $([ "$(uname -m)" = x86_64 ] && echo --indexer)

@@ -192,7 +192,7 @@ ${table(['Starting from', 'First payout', 'All five results', 'Playable page'], 
 
 The first two times are of \`npm start\`, which is \`nexus up --story tour\`. The last is of \`nexus up --play\`, without a story before it.
 
-Each measurement starts with an empty npm cache. It includes all that the command fetches: Node 24, and a clone's packages or the package's Hardhat. The registry was nearby, so add your own download time. ${firstRun.conditions} \`${firstRun.command}\` writes this table.
+Each measurement starts with an empty npm cache. It includes all that the command fetches: a clone's packages or the package's Hardhat. The registry was nearby, so add your own download time. ${firstRun.conditions} \`${firstRun.command}\` writes this table.
 
 ## A million farmers
 

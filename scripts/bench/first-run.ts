@@ -15,11 +15,7 @@ import { describeMachine, requireQuiet } from './machine.ts'
 const { values } = parseArgs({ options: { beside: { type: 'string' }, print: { type: 'boolean' } } })
 const PAYOUT = /✓ nobody disputes/
 const LINK = /Play a season in your browser: (\S+)\n/
-/** Without the Node that a checkout has fetched. */
-const PATH = `${process.env['PATH']}`
-  .split(path.delimiter)
-  .filter(folder => !folder.includes('node_modules'))
-  .join(path.delimiter)
+const { PATH } = process.env
 const scratch = mkdtempSync(path.join(tmpdir(), 'nexus-first-run-'))
 process.once('exit', () => rmSync(scratch, { recursive: true, force: true }))
 
@@ -95,8 +91,7 @@ if (values.beside) {
 
 for (const row of rows) console.log(row.join(' | '))
 if (!values.print) {
-  const node = execFileSync('sh', ['-c', 'node -p process.versions.node'], { env: { PATH }, encoding: 'utf8' }).trim()
-  const conditions = `The times are from one run on a quiet machine: ${describeMachine()}. Each command started on Node ${node}.`
+  const conditions = `The times are from one run on a quiet machine: ${describeMachine()}.`
   const command = 'node scripts/bench/first-run.ts'
   writeFileSync('docs/first-run.json', `${JSON.stringify({ command, conditions, rows } satisfies FirstRun, null, 2)}\n`)
   writeBenchmarks()

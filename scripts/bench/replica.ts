@@ -32,7 +32,7 @@ await inTemporaryFolder(async folder => {
     openReplica({ store: one, vault: bookVault(one, vault), log: silentLog }, folder, journal) ?? assert.fail()
   try {
     const replica = open(store)
-    for (let n = 0; n < count; )
+    for (let n = 0; n < count;)
       store.atomically(() => {
         for (const end = Math.min(n + 1_000, count); n < end; n++) book.sell(n, 5_000, '2027-02-10')
       })

@@ -18,7 +18,7 @@ const aDay = (count: number) => Math.round((count * 1_440) / minutes)
 
 async function mineFor({ network, chain }: World, minutes: number): Promise<void> {
   const endMs = performance.now() + minutes * 60_000
-  for (let atMs = performance.now(); atMs < endMs; ) {
+  for (let atMs = performance.now(); atMs < endMs;) {
     atMs += blockSeconds * 1_000
     await sleep(Math.max(0, Math.min(atMs, endMs) - performance.now()))
     await network.chain.request('eth_sendUnsignedTransaction', STRANGER)

@@ -159,7 +159,7 @@ export function openReferences(root: string, folder = ''): FindNeeds {
     const globs = new Set<string>()
     const used = new Set<string>()
     // A file can name a command after that command's import was passed over.
-    for (let before = 0; before < files.size; ) {
+    for (let before = 0; before < files.size;) {
       before = files.size
       for (const file of files) {
         const references = parse(file)

@@ -47,7 +47,7 @@ describe('the image, built with buildah', () => {
     symlinkSync('../lib/node_modules/npm/bin/npm-cli.js', local('bin/npm'))
     cpSync(CA_BUNDLE, local('share/ca.crt'), { dereference: true })
     await buildah('config', '--env', 'npm_config_cafile=/usr/local/share/ca.crt', container)
-    await buildah('commit', '--rm', container, 'docker.io/library/node:24-bookworm-slim')
+    await buildah('commit', '--rm', container, 'docker.io/library/node:26-bookworm-slim')
   }
 
   after(async () => {

@@ -127,7 +127,7 @@ describe('the directory', () => {
         const wards = Array.from({ length: 12 }, (_, n) => `Ward ${n + 1}`)
         const query = { search: 'sorghum ward', limit: 5 }
         const found = []
-        for (let offset: number | null = 0; offset !== null; ) {
+        for (let offset: number | null = 0; offset !== null;) {
           const page: Awaited<ReturnType<Directory['offers']>> = await read(directory.offers({ ...query, offset }))
           assert.equal(page.total, 12)
           found.push(...places(page))

@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import * as calendar from '../../oracles/shared/calendar.ts'
 import * as decimal from '../../oracles/shared/decimal.ts'
 import { mergeDatasets } from '../../oracles/shared/merge.ts'
@@ -9,8 +9,8 @@ import { refusalOf } from './support/data.ts'
 const anyTime = fc.date({ min: new Date('0001-01-01'), max: new Date('9999-12-31'), noInvalidDate: true })
 
 describe('calendar of the models', () => {
-  it('agrees with JavaScript about every day and millisecond of ten thousand years', () => {
-    fc.assert(
+  it('agrees with JavaScript about every day and millisecond of ten thousand years', async () => {
+    await fc.assert(
       fc.property(anyTime, date => {
         const ms = date.getTime()
         const days = Math.floor(ms / 86_400_000)
@@ -54,8 +54,8 @@ describe('calendar of the models', () => {
 })
 
 describe('decimals of the models', () => {
-  it('go from text to units and back unchanged', () => {
-    fc.assert(
+  it('go from text to units and back unchanged', async () => {
+    await fc.assert(
       fc.property(
         fc.bigInt({ min: -(10n ** 15n), max: 10n ** 15n }),
         fc.integer({ min: 0, max: 15 }),
@@ -107,8 +107,8 @@ describe('decimals of the models', () => {
     expect(refusalOf(() => decimal.roundHalfAway(Number.POSITIVE_INFINITY, 2)).code).to.equal('not-finite')
   })
 
-  it('round doubles as an exact fraction does', () => {
-    fc.assert(
+  it('round doubles as an exact fraction does', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -1e6, max: 1e6, noNaN: true }), fc.integer({ min: 0, max: 9 }), (x, places) => {
         // Every double of this size is a multiple of 2^-1074: compare 2·units with the exact value on that grid.
         const grid = (y: number) => {

@@ -22,7 +22,6 @@ import { hashFolder, releaseStatement, signStatement } from '@nexus/evidence/log
 import type { TourOutcome } from '@nexus/practice/local/outcome'
 import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
-import { NODES } from '../../services/runtime/src/install.mjs'
 import { fixture } from '../releases/run-folder.ts'
 import { document } from '../services/cover/terms/fixture.ts'
 import { installedPackage } from '../support/installed.ts'
@@ -145,22 +144,14 @@ describe('the npm package, installed into an empty folder', () => {
     }
   })
 
-  it('runs under a Node that it has fetched, where that of the machine is too old', () => {
-    const [name = '', version = ''] = NODES[`${process.platform}-${process.arch}`] ?? []
-    const folder = path.join(cache, 'node_modules', name, 'bin')
-    mkdirSync(folder, { recursive: true })
-    const script = `#!/bin/sh\n[ "$1" = -v ] && echo v${version} && exit\nexec '${process.execPath}' "$@"\n`
-    writeFileSync(path.join(folder, 'node'), script, { mode: 0o755 })
+  it('says which Node it needs, where that of the machine is too old', () => {
     const disguise = path.join(root, 'disguise.cjs')
-    const old = "{ value: { ...process.versions, node: '20.0.0' } }"
+    const old = "{ value: { ...process.versions, node: '24.21.0' } }"
     writeFileSync(disguise, `Object.defineProperty(process, 'versions', ${old})`)
-    const args = [...commands['quotes a payout'], '--json']
-    const quote = execFileSync(process.execPath, ['-r', disguise, path.join(installed, '.bin', 'nexus'), ...args], {
-      cwd: elsewhere,
-      encoding: 'utf8',
-      env: { ...process.env, XDG_CACHE_HOME: path.dirname(cache) },
-    })
-    expect(JSON.parse(quote)).to.deep.equal(JSON.parse(run(...args)))
+    const args = ['-r', disguise, path.join(installed, '.bin', 'nexus'), ...commands['quotes a payout']]
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: elsewhere, encoding: 'utf8' })
+    expect({ status, stdout }).to.deep.equal({ status: 2, stdout: '' })
+    expect(stderr).to.contain('Node 24.21.0 is too old: install Node 26 or newer')
   })
 
   it('says what to do where the local chain cannot be fetched', () => {

@@ -8,7 +8,7 @@ import { expect } from 'chai'
 import { packageOf } from '../../scripts/bundle.ts'
 import { onDemand } from '../../services/runtime/src/on-demand.ts'
 
-describe('bringing the right Node', () => {
+describe('the bootstrap', () => {
   let folder: string
 
   /** A checkout whose dependencies are installed, and one script. */
@@ -25,7 +25,7 @@ describe('bringing the right Node', () => {
   })
   afterEach(() => rmSync(folder, { recursive: true }))
 
-  /** Runs the script as a Node of this version would, on a platform for which none can be brought. */
+  /** Runs the script as a Node of this version would. */
   const runUnder = (version: string) => {
     const disguise = path.join(folder, 'disguise.cjs')
     writeFileSync(
@@ -37,7 +37,7 @@ describe('bringing the right Node', () => {
     return spawnSync(process.execPath, args, { encoding: 'utf8' })
   }
 
-  for (const version of ['24.8.0', '24.21.0', '25.0.0'])
+  for (const version of ['26.0.0', '27.1.0', '100.0.0'])
     it(`runs under Node ${version}`, () => {
       const { status, stdout, stderr } = runUnder(version)
       expect({ status, stdout, stderr }).to.deep.equal({ status: 0, stdout: 'hello\n', stderr: '' })
@@ -145,11 +145,11 @@ describe('bringing the right Node', () => {
     expect(run('hello.mjs').status).to.equal(75)
   })
 
-  for (const version of ['20.20.2', '24.0.0', '24.7.9'])
-    it(`does not run under Node ${version}, whose ML-DSA is missing or wrong`, () => {
+  for (const version of ['20.20.2', '24.21.0', '25.9.0'])
+    it(`does not run under Node ${version}`, () => {
       const { status, stdout, stderr } = runUnder(version)
       expect(stdout).to.equal('')
-      expect(stderr).to.contain(`Node ${version} is too old`).and.to.contain('install Node >= 24.8')
+      expect(stderr).to.contain(`Node ${version} is too old`).and.to.contain('install Node 26 or newer')
       expect(status).to.equal(2)
     })
 })

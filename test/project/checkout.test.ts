@@ -3,23 +3,14 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync,
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
-import { NODES } from '../../services/runtime/src/install.mjs'
+import { NODE_VERSION } from '../../services/cli/src/node/prepare.ts'
 
 describe('the lock file', () => {
-  const { packages }: { packages: Record<string, { optional?: boolean; os?: string[]; engines?: object }> } =
-    JSON.parse(readFileSync('package-lock.json', 'utf8'))
+  const { packages }: { packages: Record<string, object> } = JSON.parse(readFileSync('package-lock.json', 'utf8'))
   const names = Object.keys(packages)
 
   it("is in npm's order, so that an install leaves it alone", () => {
     expect(names, 'run `npm run lock`').to.deep.equal(names.toSorted((a, b) => a.localeCompare(b, 'en')))
-  })
-
-  it('lets an old Node install the native packages', () => {
-    const limited = Object.entries(packages).filter(([, { optional, os, engines }]) => optional && os && engines)
-    expect(
-      limited.map(([name]) => name),
-      'run `npm run lock`',
-    ).to.deep.equal([])
   })
 })
 
@@ -43,8 +34,8 @@ describe('a checkout', () => {
   })
   afterEach(() => rmSync(parent, { recursive: true }))
 
-  it('names the Node that it fetches, for version managers', () => {
-    expect(readFileSync('.node-version', 'utf8').trim()).to.equal(NODES['linux-x64']?.[1])
+  it('names the Node of a prepared folder, for version managers', () => {
+    expect(readFileSync('.node-version', 'utf8').trim()).to.equal(NODE_VERSION)
   })
 
   describe('after npm install', () => {
@@ -80,42 +71,11 @@ describe('a checkout', () => {
         expect(readFileSync(at('npm.log'), 'utf8')).to.equal('build --node-only\n')
       })
 
-    it("gives npx the fetched Node, only if the user's is too old", () => {
-      prepare()
-      expect(existsSync(at('node_modules/.bin/node'))).to.equal(false)
-      const [name, version] = NODES['linux-x64'] ?? []
-      const fetched = `.node/node_modules/${name}/bin/node`
-      write(fetched, `#!/bin/sh\necho v${version}`)
-      write(
-        'old.cjs',
-        "Object.defineProperties(process, { versions: { value: { node: '20.0.0' } }, platform: { value: 'linux' }, arch: { value: 'x64' } })",
-      )
-      prepare('--require', './old.cjs')
-      expect(realpathSync(at('node_modules/.bin/node'))).to.equal(at(fetched))
-
-      rmSync(at('node_modules/.bin/node')) // as after an install on a newer Node
-      run(process.execPath, ['--require', './old.cjs', 'scripts/bootstrap.mjs', 'scripts/nothing.mjs'])
-      expect(realpathSync(at('node_modules/.bin/node'))).to.equal(at(fetched))
-    })
-
     it('says how to mend an install whose build fails', () => {
       write('scripts/package.ts', 'process.exit(135)')
       expect(run(process.execPath, ['scripts/prepare.mjs'], { npm_command: 'install' }).stderr).to.include(
         'run `npm ci`',
       )
-    })
-
-    it("gets back what npm 10 drops from the lock file, and keeps a developer's change", () => {
-      run('git', ['init'])
-      run('git', ['add', 'package-lock.json'])
-      const afterInstall = (lock: string) => {
-        write('package-lock.json', lock)
-        prepare()
-        return readFileSync(at('package-lock.json'), 'utf8')
-      }
-      expect(afterInstall(lockWith({ [ENGINE]: { optional: true } }))).to.equal(lockWith())
-      const changed = lockWith({ [ENGINE]: { optional: true, version: '2' } })
-      expect(afterInstall(changed)).to.equal(changed)
     })
   })
 

@@ -1,5 +1,5 @@
 import '@nexus/runtime/process/v8-flags'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 // Property tests try the same inputs in every run, so that only a change can make them fail.
 const seed = BigInt(process.env.NEXUS_FUZZ_SEED ?? 20_261_221)

@@ -25,7 +25,7 @@ interface Said {
 /** An error, and those inside it: some wallets wrap what they mean in an internal error. */
 function saidIn(error: unknown): Said[] {
   const said: Said[] = []
-  for (let at = error as Said | undefined; typeof at === 'object' && at !== null && !said.includes(at); ) {
+  for (let at = error as Said | undefined; typeof at === 'object' && at !== null && !said.includes(at);) {
     said.push(at)
     at = (at.data?.originalError ?? at.data?.cause ?? at.cause ?? at.data) as Said | undefined
   }

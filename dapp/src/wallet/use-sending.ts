@@ -107,7 +107,7 @@ export function useSending(options: SendingOptions, isInDialog: () => boolean) {
   /** Waits until it is mined, under whatever hash. @returns null if another transaction took its place, or the reader starts again */
   async function waitForReceipt(first: Sent): Promise<TransactionReceipt | null> {
     const turn = ++turns.current
-    for (let sent = first; isMounted.current && turn === turns.current; ) {
+    for (let sent = first; isMounted.current && turn === turns.current;) {
       const outcome = await poll(sent).catch(() => null) // the next poll retries
       if (!isMounted.current || turn !== turns.current) return null
       if (outcome?.kind === 'mined') return outcome.receipt

@@ -6,16 +6,7 @@ import type { DeclaredAction } from './action.ts'
 import type { Message } from './message.ts'
 
 export type DutyRole =
-  | 'seat'
-  | 'admin'
-  | 'member'
-  | 'operator'
-  | 'arbiter'
-  | 'party'
-  | 'reviewer'
-  | 'clerk'
-  | 'officer'
-  | 'holder'
+  'seat' | 'admin' | 'member' | 'operator' | 'arbiter' | 'party' | 'reviewer' | 'clerk' | 'officer' | 'holder'
 
 export interface DutyKind {
   /** The area, a dot and a verb, such as `nvm.vote`. */

@@ -1,5 +1,6 @@
 import '@nexus/runtime/process/v8-flags'
 import { ExitCode, inputError } from '@nexus/kit/errors'
+import { describeOldNode } from '@nexus/runtime/install'
 import { version } from '@nexus/runtime/version'
 import { Command, CommanderError } from 'commander'
 import { releasedName, shownName } from './aliases.ts'
@@ -17,13 +18,6 @@ function exitStatus(error: unknown, asText: boolean): ExitCode {
   if (error.code === 'commander.help')
     return reportError(inputError('usage', 'no command given: choose one from the list above'), asText)
   return reportError(inputError('usage', error.message.replace(/^error: /, '')), asText)
-}
-
-/** Older ones have no ML-DSA or ignore its contexts, and would call genuine packs false. */
-function requireNode(version: string): void {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  if (major < 24 || (major === 24 && minor < 8))
-    throw inputError('old-node', `Node ${version} is too old: install Node 24.8 or newer`)
 }
 
 /** Subcommands built elsewhere take over the way help and errors are printed here. */
@@ -68,7 +62,8 @@ export async function run(words: readonly string[]): Promise<void> {
   // Only without a command: the parser would take it from `charter show --version 2` too.
   if (!Object.hasOwn(commands, name)) program.version(version, '-V, --version', 'Show the version')
   try {
-    requireNode(process.versions.node)
+    const oldNode = describeOldNode()
+    if (oldNode) throw inputError('old-node', oldNode)
     // Only the command that runs is loaded: the others stay names, so that help is instant.
     for (const [id, { job, summary, load }] of Object.entries(commands)) {
       const command = id === name ? (await load(rest)).command().name(typed) : standIn(id, summary)

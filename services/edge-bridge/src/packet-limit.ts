@@ -10,7 +10,7 @@ export function limitPackets(stream: { push(chunk: Buffer | null): boolean }, ma
   stream.push = chunk => {
     if (chunk === null) return push(null)
     const kept: Buffer[] = []
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (toKeep + toDrop > 0) {
         const keep = Math.min(toKeep, chunk.length - at)
         const drop = Math.min(toDrop, chunk.length - at - keep)

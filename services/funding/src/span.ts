@@ -20,7 +20,7 @@ const POWERS = Array.from({ length: GROUP + 1 }, (_, n) => 10n ** BigInt(n))
 export function wholeOf({ bytes, from, to }: Span): bigint | null {
   if (from === to) return null
   let whole = 0n
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const end = Math.min(at + GROUP, to)
     const length = end - at
     let group = 0 // below 10^15: exact in a double

@@ -169,7 +169,7 @@ function carriedBy(kind: ReadAs, to: Address, { item: { name }, args }: Function
 /** A batch that cannot be read to its end is not shown as if it could: such a batch is constitutional. */
 function unpacked(batch: Hex): Call[] {
   const calls: Call[] = []
-  for (let from = 0; from < size(batch); ) {
+  for (let from = 0; from < size(batch);) {
     if (size(batch) - from < 85) return []
     const length = hexToBigInt(slice(batch, from + 53, from + 85))
     if (hexToNumber(slice(batch, from, from + 1)) !== 0 || length > BigInt(size(batch) - from - 85)) return []

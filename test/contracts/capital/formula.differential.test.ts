@@ -1,6 +1,6 @@
 import { decodeFormula } from '@nexus/kit/formula'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { PayoutFormulaHarness } from '../../../types/ethers-contracts/index.ts'
 import { ethers } from './world.ts'
 
@@ -29,7 +29,7 @@ describe('What is a payout formula, in Solidity and in TypeScript', () => {
             (BigInt(version) << 248n) | (BigInt(rounding) << 240n) | (BigInt(decimals) << 232n),
         ),
     )
-    const samples = fc.sample(fc.record({ header, words: fc.array(word, { maxLength: 18 }) }), {
+    const samples = await fc.sample(fc.record({ header, words: fc.array(word, { maxLength: 18 }) }), {
       numRuns: 1_000,
       seed: 1,
     })

@@ -110,7 +110,7 @@ export async function historiesOf(w: LimitsWorld, { cover }: Group) {
   const histories = []
   for (const part of parts) {
     const packs = []
-    for (let id = part.productId; id !== ZeroHash; ) {
+    for (let id = part.productId; id !== ZeroHash;) {
       const { feedId, insteadId } = await w.products.productOf(id)
       packs.push(...listed.filter(one => one.feedId === feedId).sort((a, b) => Number(a.to - b.to)))
       id = insteadId

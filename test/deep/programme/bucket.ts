@@ -4,7 +4,7 @@ import type { Seaweed } from '../../support/seaweedfs.ts'
 /** The size of each object under a prefix, by its name there, as the store lists them. */
 export async function listObjects(store: Seaweed, prefix: string): Promise<Map<string, number>> {
   const sizes = new Map<string, number>()
-  for (let after = '', hasMore = true; hasMore; ) {
+  for (let after = '', hasMore = true; hasMore;) {
     const query = new URLSearchParams({ 'list-type': '2', prefix: `${prefix}/`, 'start-after': after })
     const answer = await store.request(`?${query}`)
     const page = await answer.text()

@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import * as drySpell from '../../../oracles/models/dry-spell/index.ts'
 import * as rainSum from '../../../oracles/models/rain-sum-extreme/index.ts'
 import { parse } from '../../../oracles/sources/csv/parse.ts'
@@ -161,13 +161,13 @@ describe('sums over consecutive days', () => {
     expect(run({ days: 1, maxMissingDays: 367 })).to.equal('bad-param')
   })
 
-  it('agree with sums by brute force over random weather with gaps', () => {
+  it('agree with sums by brute force over random weather with gaps', async () => {
     const day = fc.oneof(
       { weight: 8, arbitrary: fc.integer({ min: 0, max: 999 }) },
       { weight: 1, arbitrary: fc.constant(null) },
       { weight: 1, arbitrary: fc.constant(undefined) },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(day, { minLength: 1, maxLength: 40 }), fc.integer({ min: 1, max: 10 }), (tenths, days) => {
         const text = tenths.map(t => (t === null || t === undefined ? t : `${Math.floor(t / 10)}.${t % 10}`))
         const data = dailyDataset('2019-12-25', text)

@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { exp, log, log1pMinus } from '../../../oracles/models/math/exponential.ts'
 import { incompleteGamma, logGamma } from '../../../oracles/models/math/gamma.ts'
 import { centralAngle, distanceMetres } from '../../../oracles/models/math/haversine.ts'
@@ -22,8 +22,8 @@ describe('mathematics of the models', () => {
     expect(relative(0.8413447460685429, reference.normal(ONE))).to.be.lessThan(ULP)
   })
 
-  it('computes logarithms to 1 unit in the last place', () => {
-    fc.assert(
+  it('computes logarithms to 1 unit in the last place', async () => {
+    await fc.assert(
       fc.property(fc.oneof(doubles(1e-12, 1e12), doubles(0.5, 2)), x => {
         fc.pre(x !== 1)
         expect(relative(log(x), reference.ln(big(x)))).to.be.lessThan(ULP)
@@ -35,8 +35,8 @@ describe('mathematics of the models', () => {
     expect(log(-1)).to.be.NaN
   })
 
-  it('computes ln(1 + x) − x without cancellation near 0', () => {
-    fc.assert(
+  it('computes ln(1 + x) − x without cancellation near 0', async () => {
+    await fc.assert(
       fc.property(fc.oneof(doubles(-0.25, 0.25), doubles(-1e-6, 1e-6), doubles(0.3, 100)), x => {
         fc.pre(Math.abs(x) > 1e-9)
         expect(relative(log1pMinus(x), reference.ln(ONE + big(x)) - big(x))).to.be.lessThan(16 * ULP)
@@ -45,8 +45,8 @@ describe('mathematics of the models', () => {
     )
   })
 
-  it('computes exponentials to 2 units in the last place', () => {
-    fc.assert(
+  it('computes exponentials to 2 units in the last place', async () => {
+    await fc.assert(
       fc.property(doubles(-60, 60), x => {
         expect(relative(exp(x), reference.exp(big(x)))).to.be.lessThan(2 * ULP)
       }),
@@ -56,8 +56,8 @@ describe('mathematics of the models', () => {
     expect(exp(710)).to.equal(Number.POSITIVE_INFINITY)
   })
 
-  it('computes sines, cosines and arcsines to 2 and 4 units in the last place', () => {
-    fc.assert(
+  it('computes sines, cosines and arcsines to 2 and 4 units in the last place', async () => {
+    await fc.assert(
       fc.property(doubles(-180, 180), x => {
         // Near a zero the error of the reduction counts absolutely.
         expect(Math.abs(sinDegrees(x) - toNumber(reference.sin(degrees(x))))).to.be.lessThan(2 * ULP)
@@ -65,7 +65,7 @@ describe('mathematics of the models', () => {
       }),
       { numRuns: 200 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(doubles(1e-9, 1), y => {
         // sin of the answer is the argument: one Newton step gives the error of the angle.
         const angle = big(arcsin(y))
@@ -79,8 +79,8 @@ describe('mathematics of the models', () => {
     expect([sinDegrees(0), sinDegrees(90), cosDegrees(90), cosDegrees(180)]).to.deep.equal([0, 1, 0, -1])
   })
 
-  it('computes ln Γ to 2e-14 of its parts', () => {
-    fc.assert(
+  it('computes ln Γ to 2e-14 of its parts', async () => {
+    await fc.assert(
       fc.property(fc.oneof(doubles(0.01, 20), doubles(20, 5000)), x => {
         const error = Math.abs(toNumber(big(logGamma(x)) - reference.lnGamma(big(x))))
         expect(error).to.be.lessThan(2e-14 * Math.max(1, Math.abs(logGamma(x)), x))
@@ -89,8 +89,8 @@ describe('mathematics of the models', () => {
     )
   })
 
-  it('computes both incomplete gamma functions to 5e-13, each tail by itself', () => {
-    fc.assert(
+  it('computes both incomplete gamma functions to 5e-13, each tail by itself', async () => {
+    await fc.assert(
       fc.property(doubles(0.05, 400), doubles(-6, 6), (a, deviations) => {
         const x = a * (1 + deviations / Math.max(3, Math.sqrt(a)))
         fc.pre(x > 1e-3)
@@ -138,13 +138,13 @@ describe('mathematics of the models', () => {
       }
   })
 
-  it('inverts the normal distribution to 1e-15', () => {
+  it('inverts the normal distribution to 1e-15', async () => {
     const errorOf = (lower: number, upper: number): number => {
       const z = inverseNormal({ lower, upper })
       const off = z < 0 ? reference.normal(big(z)) - big(lower) : big(upper) - (ONE - reference.normal(big(z)))
       return Math.abs(toNumber((off * ONE) / reference.density(big(z)))) / Math.max(1, Math.abs(z))
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(doubles(1e-3, 0.5), doubles(1e-300, 1e-3), doubles(0.4, 0.5)), p => {
         fc.pre(p > 1e-60) // the reference is fixed point
         expect(errorOf(p, 1 - p)).to.be.lessThan(1e-15)
@@ -165,8 +165,8 @@ describe('mathematics of the models', () => {
     expect(centralAngle(la, jfk).toFixed(6)).to.equal('0.623585')
   })
 
-  it('measures distances as vectors do, over the date line and the poles, to the metre', () => {
-    fc.assert(
+  it('measures distances as vectors do, over the date line and the poles, to the metre', async () => {
+    await fc.assert(
       fc.property(
         doubles(-90, 90),
         doubles(-180, 180),

@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { run } from '../../../oracles/models/quake-max-magnitude/index.ts'
 import { parse } from '../../../oracles/sources/usgs-geojson/parse.ts'
 import type { Coverage, Dataset, Observation, Params } from '../../../oracles/types.ts'
@@ -75,8 +75,8 @@ describe('quake-max-magnitude', () => {
     expect(run(feed, { ...tokyo, radiusKm: '154.515' }, window).used).to.deep.equal(['us1000chrs'])
   })
 
-  it('agrees with a search written otherwise, at random places', () => {
-    fc.assert(
+  it('agrees with a search written otherwise, at random places', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: -90, max: 90 }),
         fc.integer({ min: -180, max: 180 }),

@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { run as runFirst } from '../../../oracles/models/quake-max-magnitude/index.ts'
 import { run } from '../../../oracles/models/quake-max-magnitude/v2/index.ts'
 import type { Coverage, Dataset, Observation, Params } from '../../../oracles/types.ts'
@@ -164,9 +164,9 @@ describe('quake-max-magnitude 1.1.0', () => {
       expect(flags({ minlongitude: '-170' }, arctic, [])).to.deep.equal(['limited-query'])
     })
 
-    it('agrees about rectangles with points on the edge of the circle', () => {
+    it('agrees about rectangles with points on the edge of the circle', async () => {
       const radians = Math.PI / 180
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.integer({ min: -80, max: 80 }),
           fc.integer({ min: 10, max: 900 }),
@@ -227,7 +227,7 @@ describe('quake-max-magnitude 1.1.0', () => {
     expect(run(cut, here, window).quality.flags).to.deep.equal(['truncated'])
   })
 
-  it('gives what version 1.0.0 gives where every event is reviewed and complete', () => {
+  it('gives what version 1.0.0 gives where every event is reviewed and complete', async () => {
     const decimal = (min: number, max: number, places: number) =>
       fc.integer({ min: min * 10 ** places, max: max * 10 ** places }).map(n => (n / 10 ** places).toFixed(places))
     const event = fc.record({
@@ -248,7 +248,7 @@ describe('quake-max-magnitude 1.1.0', () => {
       decimals: fc.integer({ min: 0, max: 3 }),
       emptyValue: decimal(-1, 1, 1),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(event, { maxLength: 30 }), params, (events, chosen) => {
         const observations = events.map(({ minute, twin, ...change }, i) =>
           quake({

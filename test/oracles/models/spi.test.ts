@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fitGamma } from '../../../oracles/models/spi/distribution.ts'
 import { run } from '../../../oracles/models/spi/index.ts'
 import { parse } from '../../../oracles/sources/csv/parse.ts'
@@ -62,12 +62,12 @@ describe('spi', () => {
     }
   })
 
-  it('agrees with it on random climates with dry months', () => {
+  it('agrees with it on random climates with dry months', async () => {
     const sum = fc.oneof(
       { weight: 1, arbitrary: fc.constant(0) },
       { weight: 6, arbitrary: fc.integer({ min: 1, max: 4000 }) },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(sum, { minLength: 12 * 12, maxLength: 12 * 12 }),
         fc.constantFrom(1, 3),

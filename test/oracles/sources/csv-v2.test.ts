@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parse as parseFirst } from '../../../oracles/sources/csv/parse.ts'
 import { merge, parse, recognises } from '../../../oracles/sources/csv/v2/parse.ts'
 import type { Dataset, Params } from '../../../oracles/types.ts'
@@ -276,10 +276,10 @@ describe('csv source, version 2', () => {
     expect(refuse('a,b\n1,2\n')).to.deep.equal({ code: 'no-column', line: 1 })
   })
 
-  it('reads whatever version 1 reads as version 1 does, but for what nobody can have measured', () => {
+  it('reads whatever version 1 reads as version 1 does, but for what nobody can have measured', async () => {
     const valid = utf8('date,precipitation\n2020-01-01,1.0\r\n2020-01-02,\n2020-01-03,"3"\n2020-01-04,0.4\n')
     let compared = 0
-    fc.assert(
+    await fc.assert(
       fc.property(mutations(valid, 1), bytes => {
         let first: Dataset
         try {
@@ -300,9 +300,9 @@ describe('csv source, version 2', () => {
     expect(seattle).to.deep.equal(parseFirst(vegaFile('seattle-weather.csv'), {}))
   })
 
-  it('either reads or refuses whatever comes', () => {
+  it('either reads or refuses whatever comes', async () => {
     for (const [file] of samples)
-      fc.assert(
+      await fc.assert(
         fc.property(mutations(sample(file)), bytes => {
           expect(refusalOf(() => parse(bytes, {})).code).to.be.a('string')
         }),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parse } from '../../../oracles/sources/csv/parse.ts'
 import { csvRecords } from '../../../oracles/sources/csv/records.ts'
 import { request } from '../../../oracles/sources/csv/request.ts'
@@ -89,9 +89,9 @@ describe('csv source', () => {
     expect(observations[0]?.value).to.equal('1')
   })
 
-  it('either reads or refuses whatever comes, and never without code and line', () => {
+  it('either reads or refuses whatever comes, and never without code and line', async () => {
     const valid = utf8(`${header}2020-01-01,1.0\r\n2020-01-02,\n2020-01-03,"3"\n2020-01-04,0.4\n`)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(mutations(valid), fc.uint8Array({ maxLength: 60 })), bytes => {
         const { code, line } = refusalOf(() => {
           const { observations } = parse(bytes, {})
@@ -105,9 +105,9 @@ describe('csv source', () => {
     )
   })
 
-  it('reads back every table that is written by RFC 4180', () => {
+  it('reads back every table that is written by RFC 4180', async () => {
     const field = fc.string({ unit: fc.constantFrom('a', '"', ',', '\n', '\r\n', ' ', 'é', '😀'), maxLength: 6 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.array(field, { minLength: 2, maxLength: 4 }), { minLength: 1, maxLength: 6 }), rows => {
         const text = rows.map(row => row.map(value => `"${value.replaceAll('"', '""')}"`).join(',')).join('\r\n')
         expect(csvRecords(text).map(({ fields }) => fields)).to.deep.equal(rows)

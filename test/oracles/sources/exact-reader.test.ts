@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parse as parseFirst } from '../../../oracles/sources/variables/parse.ts'
 import { merge, parse } from '../../../oracles/sources/variables/v2/parse.ts'
 import type { Params } from '../../../oracles/types.ts'
@@ -86,7 +86,7 @@ describe('the exact reader of variables', () => {
     }
   })
 
-  it('reads any table of rain that the first version reads, apart from -0.0 and nines that stand alone', () => {
+  it('reads any table of rain that the first version reads, apart from -0.0 and nines that stand alone', async () => {
     const compare = ({ bytes, options }: { bytes: Uint8Array; options: Params }) => {
       fc.pre(!/[,;|\s"](?:-(?:0?[.,])?0+(?![.,]?\d)|999|99[.,]99)/.test(Buffer.from(bytes).toString()))
       let first: unknown
@@ -97,6 +97,6 @@ describe('the exact reader of variables', () => {
       }
       expect(rain(bytes, options, parse)).to.deep.equal(first)
     }
-    fc.assert(fc.property(rainTables(60), compare), { seed: 1, numRuns: 200 })
+    await fc.assert(fc.property(rainTables(60), compare), { seed: 1, numRuns: 200 })
   })
 })

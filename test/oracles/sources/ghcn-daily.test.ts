@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { run as drySpell } from '../../../oracles/models/dry-spell/index.ts'
 import { parse } from '../../../oracles/sources/ghcn-daily/parse.ts'
 import { request } from '../../../oracles/sources/ghcn-daily/request.ts'
@@ -101,9 +101,9 @@ describe('ghcn-daily source', () => {
     expect(refuse(new Uint8Array([0xff, 0xfe])).code).to.equal('not-utf8')
   })
 
-  it('either reads or refuses whatever comes, never in another way', () => {
+  it('either reads or refuses whatever comes, never in another way', async () => {
     const valid = file(line('2012-01', { 1: [7] }), line('2012-02', { 3: [0, 'T  '] }))
-    fc.assert(
+    await fc.assert(
       fc.property(mutations(valid), bytes => {
         expect(refuse(bytes).code).to.be.a('string')
       }),

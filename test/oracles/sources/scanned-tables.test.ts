@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Refusal } from '../../../oracles/shared/refusal.ts'
 import { findColumns } from '../../../oracles/shared/table/v3/columns.ts'
 import * as earlierCsv from '../../../oracles/sources/csv/v6/parse.ts'
@@ -43,10 +43,10 @@ for (const { name, reader, earlier, optionsOf } of READERS)
       return own
     }
 
-    it('reads and refuses any table as the version before does', () => {
+    it('reads and refuses any table as the version before does', async () => {
       const codes = new Set<string>()
       let scanned = 0
-      fc.assert(
+      await fc.assert(
         fc.property(fc.noShrink(fc.noBias(fc.nat())), seed => {
           const { variable, bytes, options } = weatherTable(seed)
           if (name === 'csv' && variable !== 'rain' && seed % 8 > 0) return

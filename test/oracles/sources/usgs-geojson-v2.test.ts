@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parse as parseFirst } from '../../../oracles/sources/usgs-geojson/parse.ts'
 import { request, tooMany } from '../../../oracles/sources/usgs-geojson/request.ts'
 import { merge, parse, recognises } from '../../../oracles/sources/usgs-geojson/v2/parse.ts'
@@ -301,10 +301,10 @@ describe('usgs-geojson source, version 2', () => {
         expect(refuse(collection([feature()]).replace('"mag":5.6', `"mag":${mag}`)), mag).to.equal('bad-number')
     })
 
-    it('is read or refused, never anything else', () => {
+    it('is read or refused, never anything else', async () => {
       const samples = [collection([feature(), feature({ mag: null }, { id: 'b' })]), csv(row(), row({ id: 'b' }))]
       for (const sample of samples)
-        fc.assert(
+        await fc.assert(
           fc.property(mutations(utf8(sample)), bytes => {
             expect(refusalOf(() => parse(bytes, {})).code).to.be.a('string')
             expect(recognises(bytes)).to.be.a('boolean')

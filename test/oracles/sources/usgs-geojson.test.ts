@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parse } from '../../../oracles/sources/usgs-geojson/parse.ts'
 import { request } from '../../../oracles/sources/usgs-geojson/request.ts'
 import type { Coverage } from '../../../oracles/types.ts'
@@ -250,9 +250,9 @@ describe('usgs-geojson source', () => {
     expect(refuse(collection([feature(), feature()]))).to.equal('duplicate-id')
   })
 
-  it('either reads or refuses whatever comes, never in another way', () => {
+  it('either reads or refuses whatever comes, never in another way', async () => {
     const valid = utf8(collection([feature(), feature({ mag: null }, { id: 'us2' })]))
-    fc.assert(
+    await fc.assert(
       fc.property(mutations(valid), bytes => {
         expect(refusalOf(() => parse(bytes, {})).code).to.be.a('string')
       }),
@@ -281,7 +281,7 @@ describe('usgs-geojson source', () => {
 
     it('asks so that its own parser and the model find the answer whole, for any circle', async () => {
       const { run } = await import('../../../oracles/models/quake-max-magnitude/index.ts')
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer({ min: 0, max: 20_000 }), radiusKm => {
           const params = { lat: '23.9', lon: '121.6', radiusKm }
           const dataset = parse(utf8(collection([], { url: ask(params) })), {})

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** A valid file with some of its bytes changed, cut out or doubled: what a careless or hostile source might send. */
 export const mutations = (valid: Uint8Array, max = 6): fc.Arbitrary<Uint8Array> =>

@@ -18,7 +18,7 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, parseAbi } from 'viem'
 import { checkListCases } from '../../support/list-cases.ts'
 import '../../support/fixed-seed.ts'
@@ -290,7 +290,7 @@ describe('an agent with a purse (long)', () => {
     const args = redeemArgs(delegationFor(line, line.signed, 1), line.signed.signatures[1] ?? '0x', [call])
     const data = encodeFunctionData({ abi: managerAbi, functionName: 'redeemDelegations', args })
     const before = await purseState()
-    const bytes = fc.sample(fc.tuple(fc.nat(data.length / 2 - 2), fc.integer({ min: 1, max: 255 })), 60)
+    const bytes = await fc.sample(fc.tuple(fc.nat(data.length / 2 - 2), fc.integer({ min: 1, max: 255 })), 60)
     for (const [at, change] of bytes) {
       const changed = Buffer.from(data.slice(2), 'hex')
       changed[at] = (changed[at] ?? 0) ^ change

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
 import { columnsOf, findVariableColumns } from '../../../services/cover/src/backtest/history/rain-columns.ts'
 import { measureHistory } from '../../../services/cover/src/backtest/measure.ts'
@@ -58,7 +58,7 @@ describe('a back-test on the columns of a history', () => {
     )
     const seen = { paid: 0, stuck: 0 }
     await fc.assert(
-      fc.asyncProperty(rainTables(1500), fc.constantFrom(...covers), async ({ bytes, options }, cover) => {
+      fc.property(rainTables(1500), fc.constantFrom(...covers), async ({ bytes, options }, cover) => {
         const settings = Object.entries(options).map(([name, value]) => `${name}=${value}`)
         const study = { ...cover, design: { ...cover.design, settings } }
         const table = { name: 'Say', column: 'station', pieces: [bytes] }
@@ -99,7 +99,7 @@ describe('a back-test on the columns of a history', () => {
     const faults = fc.array(fc.tuple(fc.nat(79), fc.nat(2), odd), { maxLength: 3 })
     let quickly = 0
     await fc.assert(
-      fc.asyncProperty(weather, faults, async (days, changes) => {
+      fc.property(weather, faults, async (days, changes) => {
         const study = withSources(stored, NEWER)
         const lines = days.map((cells, day) => {
           const own = cells.map((cell, n) => changes.find(([row, column]) => row === day && column === n)?.[2] ?? cell)

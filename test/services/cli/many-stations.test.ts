@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { describePlace } from '@nexus/cover/backtest/documents/json'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
 import { withNewestReaders } from '../../../services/cover/src/backtest/earlier-code.ts'
 import { memoryStore, StationSorter } from '../../../services/cover/src/backtest/history/station-store.ts'
@@ -62,9 +62,9 @@ describe('tables of many stations', () => {
     expect(tablesOf(pieces)).to.deep.equal({ ...expected, Kollo: `${expected.Kollo.trimEnd()}\r\n${later}` })
   })
 
-  it('are sorted by station in any order of rows, in memory and in a file', () => {
+  it('are sorted by station in any order of rows, in memory and in a file', async () => {
     const row = fc.tuple(fc.nat(6), fc.string({ minLength: 1, maxLength: 120, size: 'max' }))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(row, { maxLength: 200, size: 'max' }),
         fc.boolean(),

@@ -303,7 +303,7 @@ describe('a rail whose members only vote, and a keeper (long)', () => {
     }))
     const id = toHex(BigInt(await pass('propose', '--calls', await world.save('admit.json', calls))))
     const pages = []
-    for (let skip: number | undefined = 0; skip !== undefined; ) {
+    for (let skip: number | undefined = 0; skip !== undefined;) {
       const page: { changes: string[]; next?: string } = await assistant.ask('show_proposal', { id, rail: '1', skip })
       pages.push(page.changes)
       skip = page.next ? Number(page.next.split(' ').at(-1)) : undefined

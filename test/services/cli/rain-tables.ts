@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** Header and row, with D for the date, V for the amount, and | for the delimiter. */
 const FORMS = [

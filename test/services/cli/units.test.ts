@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createStudy } from '../../../services/cover/src/backtest/from-data.ts'
 import { backtestSinglePlace } from '../../../services/cover/src/backtest/run.ts'
 import type { WrittenDesign } from '../../../services/cover/src/design/schema.ts'
@@ -97,7 +97,7 @@ describe('the units of a history', () => {
         file: fc.constantFrom(...FILES),
       }),
     )
-    const property = fc.asyncProperty(
+    const property = fc.property(
       cases,
       async ({ name, ofFile, ofDesign, threshold, offsets, isStrict, ...spelling }) => {
         function inUnit(steps: number, unit: string): number {

@@ -64,7 +64,7 @@ describe('a later generation', () => {
       })
     for (const limit of [1, 2, 3, 4, Number.POSITIVE_INFINITY]) {
       let seen = ''
-      for (let offset: number | null = 0; offset !== null; ) {
+      for (let offset: number | null = 0; offset !== null;) {
         const page: { rows: string[]; nextOffset: number | null } = await joinLists(
           listOf([...'abc']),
           listOf([...'defg']),

@@ -3,7 +3,7 @@ import { matchRound } from '@nexus/funding/match'
 import { type Round, roundGatherer } from '@nexus/funding/round'
 import { variants } from '@nexus/funding/variants'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { plainRoot } from './reference.ts'
 
 const NAMES = ['linear', 'capital-constrained', 'clr-fund', 'proportional']
@@ -67,8 +67,8 @@ describe('the best split', () => {
       }
   })
 
-  it('is worth at least as much with every further identity', () => {
-    fc.assert(
+  it('is worth at least as much with every further identity', async () => {
+    await fc.assert(
       fc.property(fc.bigInt(0n, 10n ** 24n), fc.integer({ min: 1, max: 60 }), (capital, k) => {
         const [fewer, more] = [bestSplit(capital, k), bestSplit(capital, k + 1)]
         expect(more.sqrtSum >= fewer.sqrtSum).to.equal(true)
@@ -79,7 +79,7 @@ describe('the best split', () => {
 })
 
 describe('what identities could have drawn', () => {
-  it('is never exceeded by another split among as many, nor by fewer (INV-QF-7)', () => {
+  it('is never exceeded by another split among as many, nor by fewer (INV-QF-7)', async () => {
     const attack = fc.record({
       variant: fc.constantFrom(...NAMES),
       budget: fc.bigInt(700n, 10n ** 7n),
@@ -87,7 +87,7 @@ describe('what identities could have drawn', () => {
       gifts: fc.array(fc.oneof(fc.bigInt(0n, 50n), fc.bigInt(0n, 10n ** 5n)), { minLength: 1, maxLength: 8 }),
       project: fc.constantFrom(null, 0, 1),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(attack, ({ variant: name, budget, capBps, gifts, project }) => {
         const variant = variants[name]
         if (variant === undefined) throw new Error(name)
@@ -170,9 +170,9 @@ describe('what members of a project owe to being many', () => {
     ])
   })
 
-  it('is largest for the largest members: no other choice of as many loses more, but for a root rounded down', () => {
+  it('is largest for the largest members: no other choice of as many loses more, but for a root rounded down', async () => {
     const gifts = fc.array(fc.bigInt(0n, 10n ** 6n), { minLength: 2, maxLength: 7 })
-    fc.assert(
+    await fc.assert(
       fc.property(gifts, fc.nat(), (given, luck) => {
         const k = 1 + (luck % given.length)
         const own = roundOf(given.map((amount, i): Gift => ['p', `c${i}`, amount]))

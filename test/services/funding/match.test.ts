@@ -4,7 +4,7 @@ import { type Round, roundGatherer, type Tally } from '@nexus/funding/round'
 import type { MatchSettings } from '@nexus/funding/variant'
 import { variants } from '@nexus/funding/variants'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { plainAmounts, plainRoot } from './reference.ts'
 
 const NAMES = ['linear', 'capital-constrained', 'clr-fund', 'proportional']
@@ -48,8 +48,8 @@ const matchable = fc.record({
 
 describe('matching', () => {
   for (const variant of NAMES)
-    it(`${variant} is what fractions give, frozen all at once (INV-QF-3)`, () => {
-      fc.assert(
+    it(`${variant} is what fractions give, frozen all at once (INV-QF-3)`, async () => {
+      await fc.assert(
         fc.property(matchable, ({ tallies, budget: some, capBps, creditFactor, above }) => {
           const given = tallies.reduce((sum, { contributed }) => sum + contributed, 0n)
           const budget = above ? some + creditFactor * given : some
@@ -62,8 +62,8 @@ describe('matching', () => {
       )
     })
 
-  it('never matches more than the budget, and all of it is matched or left over (INV-QF-1, INV-QF-2)', () => {
-    fc.assert(
+  it('never matches more than the budget, and all of it is matched or left over (INV-QF-1, INV-QF-2)', async () => {
+    await fc.assert(
       fc.property(matchable, fc.constantFrom(...NAMES), ({ tallies, budget: some, capBps, creditFactor }, variant) => {
         const given = tallies.reduce((sum, { contributed }) => sum + contributed, 0n)
         const budget = variant === 'clr-fund' ? some + creditFactor * given : some
@@ -82,8 +82,8 @@ describe('matching', () => {
     )
   })
 
-  it('leaves nobody over the cap, and takes nothing of what was given (INV-QF-4)', () => {
-    fc.assert(
+  it('leaves nobody over the cap, and takes nothing of what was given (INV-QF-4)', async () => {
+    await fc.assert(
       fc.property(
         matchable,
         fc.constantFrom(...NAMES),
@@ -104,7 +104,7 @@ describe('matching', () => {
     )
   })
 
-  it('is the same in whatever order projects and contributions come (INV-QF-5)', () => {
+  it('is the same in whatever order projects and contributions come (INV-QF-5)', async () => {
     const shuffled = fc
       .tuple(
         fc.array(
@@ -115,7 +115,7 @@ describe('matching', () => {
           }),
           { minLength: 1, maxLength: 25 },
         ),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Infinity }),
       )
       .map(([rows, order]) => {
         const others = rows
@@ -124,7 +124,7 @@ describe('matching', () => {
           .map(({ row }) => row)
         return { rows, others }
       })
-    fc.assert(
+    await fc.assert(
       fc.property(
         shuffled,
         amount,
@@ -173,13 +173,13 @@ describe('matching', () => {
       expect(frozenOneByOne(weights, 1000n, 400n, pick)).to.deep.equal([400n, 400n, 120n, 60n, 20n])
   })
 
-  it('caps give the same whoever is frozen first, one by one in any order (INV-QF-5)', () => {
-    fc.assert(
+  it('caps give the same whoever is frozen first, one by one in any order (INV-QF-5)', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.bigInt(0n, 10n ** 9n), { minLength: 1, maxLength: 12 }),
         fc.bigInt(0n, 10n ** 12n),
         fc.integer({ min: 1, max: 10_000 }),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Infinity }),
         (weights, budget, capBps, luck) => {
           const tallies = weights.map((sqrtSum, i) => ({ project: `p${i}`, sqrtSum, contributed: 0n }))
           const most = (budget * BigInt(capBps)) / 10_000n
@@ -193,8 +193,8 @@ describe('matching', () => {
     )
   })
 
-  it('is not raised by giving one gift in parts under one name (INV-QF-6)', () => {
-    fc.assert(
+  it('is not raised by giving one gift in parts under one name (INV-QF-6)', async () => {
+    await fc.assert(
       fc.property(fc.array(amount, { minLength: 1, maxLength: 8 }), amount, (parts, other) => {
         const gathered = (amounts: bigint[]) => {
           const { add, round } = roundGatherer()
@@ -215,7 +215,7 @@ describe('matching', () => {
 })
 
 describe('the square root', () => {
-  it('is exact where doubles would round up, and for numbers of any size', () => {
+  it('is exact where doubles would round up, and for numbers of any size', async () => {
     const near = (n: bigint) => [n * n - 1n, n * n, n * n + 1n]
     const edges = [
       2n ** 26n,
@@ -230,7 +230,7 @@ describe('the square root', () => {
     ]
     for (const x of edges.flatMap(near)) expect(root(x), `${x}`).to.equal(plainRoot(x))
     for (let x = 0n; x < 3000n; x++) expect(root(x)).to.equal(plainRoot(x))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt(0n, 2n ** 560n), fc.nat(560), (x, shift) => {
         const small = x >> BigInt(shift)
         const r = root(small)

@@ -1,10 +1,10 @@
 import { nameTable } from '@nexus/funding/names'
 import { spanOf, wholeOf } from '@nexus/funding/span'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 describe('the table of names', () => {
-  it('numbers them as a map does, 0x-hex in either case alike', () => {
+  it('numbers them as a map does, 0x-hex in either case alike', async () => {
     const name = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 6 }),
       fc.constantFrom(
@@ -27,7 +27,7 @@ describe('the table of names', () => {
       fc.integer({ min: 0, max: 3000 }).map(n => `name ${n}`),
     )
     const plain = (text: string) => (/^0x[0-9a-f]+$/i.test(text) && text.startsWith('0x') ? text.toLowerCase() : text)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(name, { maxLength: 3000, size: 'max' }), list => {
         const { numberOf, names } = nameTable()
         const map = new Map<string, number>()
@@ -58,8 +58,8 @@ describe('the table of names, attacked', () => {
 })
 
 describe('a whole number in bytes', () => {
-  it('is what BigInt makes of its digits, and nothing else is one', () => {
-    fc.assert(
+  it('is what BigInt makes of its digits, and nothing else is one', async () => {
+    await fc.assert(
       fc.property(fc.bigInt(0n, 10n ** 80n), fc.nat(80), fc.nat(3), (number, cutAt, zeros) => {
         const digits = '0'.repeat(zeros) + `${number}`.slice(0, cutAt + 1)
         expect(wholeOf(spanOf(digits))).to.equal(BigInt(digits))

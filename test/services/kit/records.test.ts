@@ -6,7 +6,7 @@ import { dialectOf } from '@nexus/kit/tables/header'
 import { createRecordReader, readRecords } from '@nexus/kit/tables/records'
 import { openPlainTable } from '@nexus/kit/tables/table-file'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readRecords as readSealed } from '../../../oracles/shared/intake/records.ts'
 
 const COMMA = { delimiter: ',', headerLine: 1 } as const
@@ -18,10 +18,10 @@ function read(text, dialect = COMMA, reader = readRecords) {
 }
 
 describe('CSV records', () => {
-  it('are those of the sealed reader, on the same lines, however the text is cut', () => {
+  it('are those of the sealed reader, on the same lines, however the text is cut', async () => {
     const cell = fc.constantFrom('', 'a', ' é ', '𝒳', '5" pipe', '"x"', ' "x,y" ', '"x\ny"', '"x\r\n\r\ny"', '"a""b"')
     const row = fc.tuple(fc.array(cell, { maxLength: 4 }), fc.constantFrom('\n', '\r\n'))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { maxLength: 8 }), fc.integer({ min: 1, max: 9 }), (rows, size) => {
         const text = `title "\n${rows.map(([cells, end]) => cells.join(',') + end).join('')}last`
         const dialect = { delimiter: ',', headerLine: 2 }

@@ -4,7 +4,7 @@ import { plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { strToU8, zipSync } from 'fflate'
 import { readDate as readDateOfEvidence } from '../../../oracles/shared/intake/dates.ts'
 import { plainNumber as plainNumberOfEvidence } from '../../../oracles/shared/intake/numbers.ts'
@@ -26,8 +26,8 @@ const cell = fc.oneof(
 
 /** Evidence has a reader of its own, which never changes. Both must read the files of today the same way. */
 describe('The reader of tables that are no evidence', () => {
-  it('reads workbooks and text as the reader of evidence does', () => {
-    fc.assert(
+  it('reads workbooks and text as the reader of evidence does', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(cell, { maxLength: 4 }), { maxLength: 5 }), rows => {
         const book = zipOf(sheet(rows.map(cells => `<row>${cells.join('')}</row>`).join('')))
         expect(tableText(book)).to.equal(tableTextOfEvidence(book))
@@ -52,9 +52,9 @@ describe('The reader of tables that are no evidence', () => {
     expect(rows).to.deep.equal([['Kisumu', '東京', 'Ward "North"', '"Old" road west', 'a_x000D_b']])
   })
 
-  it('reads numbers and dates as the reader of evidence does', () => {
+  it('reads numbers and dates as the reader of evidence does', async () => {
     const digits = fc.string({ unit: fc.constantFrom(...'0123456789,.-+ eE'), maxLength: 12 })
-    fc.assert(
+    await fc.assert(
       fc.property(digits, fc.constantFrom('.' as const, ',' as const), (text, mark) => {
         fc.pre(!/e[+-]?\d\d$/i.test(text)) // far beyond any amount
         expect(plainNumber(text, mark)).to.equal(plainNumberOfEvidence(text, mark))

@@ -113,7 +113,7 @@ describe("the SDK's lists and names (long)", () => {
       const whole = await list({ ...subject, limit: Number.POSITIVE_INFINITY })
       expect(whole, name).to.have.keys(FIELDS).and.deep.include({ unreadable: [], nextOffset: null })
       const rows: unknown[] = []
-      for (let offset: number | null = 0; offset !== null; ) {
+      for (let offset: number | null = 0; offset !== null;) {
         const page: sdk.DirectoryPage<unknown> = await list({ ...subject, limit: 2, offset })
         expect(page.total, name).to.equal(whole.rows.length)
         rows.push(...page.rows)

@@ -15,6 +15,7 @@ const ON_NODE_20 = `
     },
   })
   delete module.registerHooks
+  Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '20.20.2' } })
   for (const entry of ['index', 'testing', 'payments'])
     console.log(await import('./services/lib/src/' + entry + '.ts').then(() => 'loaded', error => error.message))`
 
@@ -22,6 +23,6 @@ describe('the SDK on an old Node', () => {
   it('says which Node it needs, at each entry', () => {
     const args = ['--import', './services/runtime/src/built-packages.ts', '--input-type=module', '-e', ON_NODE_20]
     const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
-    expect(stdout.match(/use Node 24\.8 or newer/g) ?? [], stdout + stderr).to.have.length(3)
+    expect(stdout.match(/install Node 26 or newer/g) ?? [], stdout + stderr).to.have.length(3)
   })
 })

@@ -8,7 +8,7 @@ import { type EventClient, readEvents } from '@nexus/runtime/events/read'
 import { createEndpoints } from '@nexus/runtime/rpc/endpoints'
 import { explainFailure } from '@nexus/runtime/rpc/failures'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Address, createPublicClient, erc20Abi, http } from 'viem'
 import { openEventTable } from '../../../services/runtime/src/events/table.ts'
 import { eventFiles } from './event-files.ts'
@@ -178,7 +178,7 @@ describe('events', () => {
       let client = command({ logBlocks: 1_000, kept })
       const other = command({ logBlocks: 1_000, kept })
       const sharing = command({ logBlocks: 1_000, kept, sharedScan: [POOL, BOOK] })
-      for (const [n, { backTo, mined, depth, restarts, queries }] of fc.sample(step, 30).entries()) {
+      for (const [n, { backTo, mined, depth, restarts, queries }] of (await fc.sample(step, 30)).entries()) {
         if (backTo !== null) chain.revert(backTo)
         chain.mine(mined, number =>
           number % 7 === 0

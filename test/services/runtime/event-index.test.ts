@@ -11,7 +11,7 @@ import { systemClock } from '@nexus/runtime/service/clock'
 import { silentLog } from '@nexus/runtime/service/log'
 import { createWatchdog } from '@nexus/runtime/service/watchdog'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createPublicClient, custom, RpcRequestError } from 'viem'
 import { extendIndex } from '../../../services/runtime/src/event-index/build.ts'
 import { readWithOwnScan } from '../../../services/runtime/src/event-index/catch-up.ts'
@@ -133,7 +133,7 @@ describe('the event index', () => {
       commands: some(fc.array(fc.tuple(filter, block, block), { minLength: 6 })),
     })
     let hinted = 0
-    const property = fc.asyncProperty(world, async ({ events, openedAt, indexes, commands, isNarrow, ...limits }) => {
+    const property = fc.property(world, async ({ events, openedAt, indexes, commands, isNarrow, ...limits }) => {
       // A round neither emits nor pays before it exists. It can be paid, though.
       const possible = events.filter(
         one => one.block >= openedAt || (one.address !== ROUND && one.topics[1] !== word(ROUND)),

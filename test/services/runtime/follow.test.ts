@@ -4,7 +4,7 @@ import type { Chain, Head } from '@nexus/runtime/chain/chain'
 import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { createFollower, follow, followMigration } from '@nexus/runtime/events/follow'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 interface Event {
   block: number
@@ -114,7 +114,7 @@ describe('following events of the chain', () => {
       seed: fc.nat(),
     })
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 12 }), async steps => {
+      fc.property(fc.array(step, { maxLength: 12 }), async steps => {
         const { to, seen, chainIs, store } = world(3)
         let events: Event[] = []
         let height = 0

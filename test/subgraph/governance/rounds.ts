@@ -213,7 +213,7 @@ export async function playRounds({ rpc, manifest, clock }: World): Promise<Round
 
   await clock.moveTo(times.reviewUntil)
   await act(stranger, 'tally', 2n)
-  for (let done = false; !done; ) {
+  for (let done = false; !done;) {
     const step = { address: round, abi: quadraticRoundAbi, functionName: 'tally', args: [2n] } as const
     done = (await client.simulateContract({ ...step, account: stranger.address })).result
     await send(stranger, step)

@@ -17,8 +17,7 @@ import type { WordedCall } from '../../wallet/worded-call.ts'
 
 /** A ready-made proposal, or any calls. A layer has no form: the rail's file sizes it. */
 export type DraftAction =
-  | Exclude<RailAction, { kind: 'cede' | 'joinIndex' | 'leaveIndex' }>
-  | { kind: 'calls'; calls: Call[] }
+  Exclude<RailAction, { kind: 'cede' | 'joinIndex' | 'leaveIndex' }> | { kind: 'calls'; calls: Call[] }
 
 /** A proposal before a wallet is asked. Its plan lacks only the proposer's address in the description. */
 export interface Draft {

@@ -27,7 +27,7 @@ export async function retrieve(
   const submitted = await downloader.post(`${api}/processes/${dataset}/execution`, { inputs }).catch(explainLogin)
   let job = parseReply(jobSchema, submitted)
   const jobUrl = `${api}/jobs/${job.jobID}`
-  for (let [ms, waited] = [FIRST_WAIT_MS, 0]; ['accepted', 'running'].includes(job.status); ) {
+  for (let [ms, waited] = [FIRST_WAIT_MS, 0]; ['accepted', 'running'].includes(job.status);) {
     if (waited > MAX_QUEUE_MS) throw tryAgainError('source-unavailable', `${jobUrl} has not ended in 6 hours`)
     await wait(ms)
     waited += ms

@@ -47,7 +47,7 @@ const MIN_YEARS = 10
 /** All pairs of years. In a long history the seed picks the distances between partners, so every year still counts equally often. */
 export function pairYears(years: readonly number[], seed: number): SimulatedYear[] {
   const distances = years.map((_, n) => n)
-  for (let state = seed; distances.length > MAX_PARTNERS; ) {
+  for (let state = seed; distances.length > MAX_PARTNERS;) {
     state = (state * 48_271) % 2_147_483_647
     distances.splice(state % distances.length, 1)
   }

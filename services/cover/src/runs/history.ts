@@ -13,7 +13,11 @@ export interface EventPlace {
   logIndex: number
 }
 
-export type RunEvent = DecodeEventLogReturnType<typeof payoutRunsAbi> & EventPlace
+type Decoded = DecodeEventLogReturnType<typeof payoutRunsAbi>
+/** This event has no arguments, which viem types in one way for a log, and in another for a decoded one. */
+type Bare = { eventName: 'EIP712DomainChanged' }
+
+export type RunEvent = (Exclude<Decoded, Bare> | (Bare & { args?: readonly [] | undefined })) & EventPlace
 
 /** The events that `foldRuns` needs. */
 export const RUN_EVENTS: readonly string[] = [

@@ -1,5 +1,5 @@
 /** Writes a workbook as an Excel file. It stores no result of a formula: the reader's program computes each. */
-import writeExcelFile, { type CellObject, type Feature } from 'write-excel-file/universal'
+import writeExcelFile, { type CellObject, type Feature, type FileContent } from 'write-excel-file/universal'
 import { type Cell, HEADING_ROWS, type Heading, type Table, type WorkbookTables } from './book.ts'
 
 const MARKS = {
@@ -11,7 +11,7 @@ const DEFAULT_WIDTH = 18
 /** Excel's limit for a cell. */
 const MAX_CHARACTERS = 32_767
 
-const calculateOnLoad: Feature<Blob> = {
+const calculateOnLoad: Feature<FileContent | string> = {
   files: {
     transform: {
       'xl/workbook.xml': {

@@ -44,7 +44,7 @@ export async function readEntries(read: ReadFile, number: number, size: number):
   if (width <= 0) return []
   const bundle = Buffer.from(await readPart(read, 'entries', number, width))
   const entries: Uint8Array[] = []
-  for (let at = 0; at + 2 <= bundle.length && entries.length < width; ) {
+  for (let at = 0; at + 2 <= bundle.length && entries.length < width;) {
     const end = at + 2 + bundle.readUInt16BE(at)
     entries.push(bundle.subarray(at + 2, end))
     at = end

@@ -182,7 +182,7 @@ export async function allPages(
   const documents: Document[] = []
   const pages: Page[] = []
   const seen = new Set<string>()
-  for (let document = first; ; ) {
+  for (let document = first; ;) {
     const page = read(jsonOf(document), document.url, document.link)
     if (page === null) throw incomplete(`page ${pages.length + 1} is not a page of data`)
     documents.push(document)

@@ -57,7 +57,7 @@ export async function send(
   const post = body === undefined ? {} : { method: 'POST', body }
   let at = new URL(url)
   let isHome = true
-  for (let [redirects, reconnects] = [0, 0]; ; ) {
+  for (let [redirects, reconnects] = [0, 0]; ;) {
     const limit = limitFor(at, isHome ? rules?.requestsPerSecond : undefined, { fetch, timer })
     await limit?.takeTurn(patience)
     const plain = { url: redirects === 0 ? url : at.href, headers: isHome ? headers : harmless }

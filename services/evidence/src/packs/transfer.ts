@@ -63,7 +63,7 @@ export async function transfer(request: SourceRequest, options: TransferOptions,
   const { patience = OF_SERVICES, timer = steadyClock, login } = options
   const address = URL.parse(url)
   if (address === null || !isSecure(address)) throw inputError('insecure-source', `${url} is not https`, { url })
-  for (let [tries, resumes] = [1, 0]; ; ) {
+  for (let [tries, resumes] = [1, 0]; ;) {
     const before = sink.held().size
     const outcome = await attempt(request, { ...options, patience }, sink).catch(error => explained(error, url))
     if (!(outcome instanceof NexusError) && outcome.kind !== 'refused') return outcome

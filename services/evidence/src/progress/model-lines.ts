@@ -78,7 +78,7 @@ function drawRows(rows: readonly Observation[], { from, to }: Window): Point[] {
   const length = rows[0]?.time.length
   if (byTime.size < rows.length || (length !== 'YYYY-MM'.length && length !== 'YYYY-MM-DD'.length)) return []
   const points: Point[] = []
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const time = new Date(at * 1_000).toISOString().slice(0, length)
     const row = byTime.get(time)
     at = spanOf(time).to

@@ -80,7 +80,7 @@ const isWeekend = (time: number): boolean => [0, 6].includes(new Date(time * 1_0
 export function listPeriods({ period, firstDay }: Cadence, since: number, now: number): Window[] {
   const origin = Date.parse(firstDay) / 1_000
   const windows: Window[] = []
-  for (let time = Math.max(origin, since); (windows.at(-1)?.to ?? now) <= now; ) {
+  for (let time = Math.max(origin, since); (windows.at(-1)?.to ?? now) <= now;) {
     const window = periodAt(period, time, origin)
     if (period !== 'workday' || !isWeekend(window.from)) windows.push(window)
     time = window.to

@@ -41,7 +41,7 @@ export const withTime = (row: Row, at: number): TimedRow =>
 export function indexLines(text: string, count: number): (line: number) => string {
   const starts = new Uint32Array(count + 1).fill(text.length, 1)
   let line = 1
-  for (const end = /\r\n|\r|\n/g; end.test(text); ) starts[line++] = end.lastIndex
+  for (const end = /\r\n|\r|\n/g; end.test(text);) starts[line++] = end.lastIndex
   return number => text.slice(starts[number - 1], starts[number])
 }
 

@@ -4,7 +4,7 @@ export async function inPieces<L>(
   read: (fromBlock: bigint, toBlock: bigint) => Promise<readonly L[]>,
 ): Promise<L[]> {
   const found: L[] = []
-  for (let start = from; start <= to; ) {
+  for (let start = from; start <= to;) {
     const end = most !== undefined && start + most - 1n < to ? start + most - 1n : to
     found.push(...(await read(start, end)))
     start = end + 1n

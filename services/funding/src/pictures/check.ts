@@ -18,7 +18,7 @@ const hasText = (bytes: Uint8Array, at: number, text: string) =>
 
 /** Follows the segments to the first frame header (SOF). */
 function readJpeg(view: DataView): Header | undefined {
-  for (let at = 2; view.getUint8(at) === 0xff; ) {
+  for (let at = 2; view.getUint8(at) === 0xff;) {
     const marker = view.getUint8(at + 1)
     if (marker >> 4 === 0xc && ![0xc4, 0xc8, 0xcc].includes(marker))
       return { extension: 'jpg', height: view.getUint16(at + 5), width: view.getUint16(at + 7) }

@@ -88,9 +88,7 @@ export function recoveryText(
 }
 
 export type RecoveryStep =
-  | { kind: 'requestRecovery'; reason: string }
-  | { kind: 'confirmPresence' }
-  | { kind: 'completeRecovery' }
+  { kind: 'requestRecovery'; reason: string } | { kind: 'confirmPresence' } | { kind: 'completeRecovery' }
 
 /** @throws NexusError `earlier-rail` */
 export async function planRecoveryStep(

@@ -69,7 +69,7 @@ function readDirectory(bytes: Uint8Array): Entry[] {
   try {
     const { start, count } = findDirectory(view)
     const entries: Entry[] = []
-    for (let at = start; view.getUint32(at, true) === SIGNATURE.entry; ) {
+    for (let at = start; view.getUint32(at, true) === SIGNATURE.entry;) {
       entries.push(readEntry(bytes, view, at))
       at += 46 + view.getUint16(at + 28, true) + view.getUint16(at + 30, true) + view.getUint16(at + 32, true)
     }

@@ -41,8 +41,7 @@ export function createDecoder(label: string | undefined, advice: string): Decode
   return (piece, isLast) => {
     let text: string
     try {
-      // Unless they stream, early releases of Node 24 read Windows-1252 as ISO 8859-1, and so lose € and Œ.
-      text = decoder.decode(piece, { stream: !isLast || encoding === 'windows-1252' })
+      text = decoder.decode(piece, { stream: !isLast })
     } catch {
       // A later piece can begin with up to three bytes of a character that was cut.
       const marked = new TextDecoder(encoding).decode(piece)

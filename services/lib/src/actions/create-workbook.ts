@@ -16,9 +16,7 @@ export interface CreateWorkbookParameters extends CoverData {
 export type CreateWorkbookReturnType = Uint8Array
 
 export type CreateWorkbookErrorCode =
-  | Exclude<BacktestCoverErrorCode, 'several-places'>
-  | 'no-result'
-  | 'workbook-too-large'
+  Exclude<BacktestCoverErrorCode, 'several-places'> | 'no-result' | 'workbook-too-large'
 
 /**
  * Writes a cover's back-test as an Excel workbook with live formulas. It has the data, each step, each year's payout and the burning cost.

@@ -32,12 +32,7 @@ export interface Deposited {
 export type PrepareDepositReturnType = Deposited & Prepared
 export type DepositReturnType = Deposited & { transactions: SentCall[] }
 export type DepositErrorCode =
-  | SendErrorCode
-  | GetPoolErrorCode
-  | 'bad-amount'
-  | 'bad-layer'
-  | 'underpriced'
-  | 'insufficient-balance'
+  SendErrorCode | GetPoolErrorCode | 'bad-amount' | 'bad-layer' | 'underpriced' | 'insufficient-balance'
 
 /**
  * Puts capital into a pool that has not started. It approves exactly this amount first. The deposit is final: it earns premiums and bears

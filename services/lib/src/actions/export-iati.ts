@@ -18,12 +18,7 @@ export interface ExportIatiParameters extends NetworkParameters {
 }
 
 export type ExportIatiErrorCode =
-  | ChainErrorCode
-  | 'bad-activity'
-  | 'bad-period'
-  | 'bad-time'
-  | 'before-chain'
-  | 'no-such-pool'
+  ChainErrorCode | 'bad-activity' | 'bad-period' | 'bad-time' | 'before-chain' | 'no-such-pool'
 
 /**
  * Computes the donor's report, and returns it as the XML of one IATI 2.03 activity.

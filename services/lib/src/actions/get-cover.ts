@@ -29,12 +29,7 @@ export interface GetCoverReturnType extends CoverDescription {
 }
 
 export type GetCoverErrorCode =
-  | GetPoolErrorCode
-  | 'usage'
-  | 'bad-cover-id'
-  | 'bad-offer'
-  | 'no-such-cover'
-  | 'history-incomplete'
+  GetPoolErrorCode | 'usage' | 'bad-cover-id' | 'bad-offer' | 'no-such-cover' | 'history-incomplete'
 
 /**
  * Describes a cover: its terms and price, the reading that counts, what it pays, and what happens next. Text under `untrusted` was written by

@@ -18,11 +18,7 @@ export interface LoadResidentsReturnType extends Omit<RegisterChanges, 'calls'> 
   transactions: SentCall[]
 }
 export type LoadResidentsErrorCode =
-  | SendErrorCode
-  | 'no-such-register'
-  | 'wrong-secret'
-  | 'too-many-leavers'
-  | 'duplicate-person'
+  SendErrorCode | 'no-such-register' | 'wrong-secret' | 'too-many-leavers' | 'duplicate-person'
 
 /**
  * Returns the differences that `loadResidents` would send, and its calls. It sends nothing.

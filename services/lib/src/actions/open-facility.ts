@@ -27,12 +27,7 @@ export interface OpenFacilityParameters extends WriteParameters {
 export type PrepareOpenFacilityReturnType = OpenedFacility & Prepared
 export type OpenFacilityReturnType = OpenedFacility & { transactions: SentCall[] }
 export type OpenFacilityErrorCode =
-  | SendErrorCode
-  | GetFacilityErrorCode
-  | 'bad-facility'
-  | 'bad-amount'
-  | 'bad-pool-id'
-  | 'no-such-pool'
+  SendErrorCode | GetFacilityErrorCode | 'bad-facility' | 'bad-amount' | 'bad-pool-id' | 'no-such-pool'
 
 /**
  * Opens a facility: a fixed list of pools that share junior and senior capital for one season. It is safe to repeat.

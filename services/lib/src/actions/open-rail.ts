@@ -27,13 +27,7 @@ export interface OpenRailReturnType {
 }
 
 export type OpenRailErrorCode =
-  | SendErrorCode
-  | 'no-rails'
-  | 'bad-terms'
-  | 'bad-amount'
-  | 'no-such-asset'
-  | 'earlier-rail'
-  | 'no-certified-model'
+  SendErrorCode | 'no-rails' | 'bad-terms' | 'bad-amount' | 'no-such-asset' | 'earlier-rail' | 'no-certified-model'
 
 /**
  * Checks the terms of a rail, and returns the calls that open it and publish its charter. They are not simulated, because a Safe may be

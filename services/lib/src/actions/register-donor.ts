@@ -20,11 +20,7 @@ export interface RegisterDonorReturnType {
   transactions: SentCall[]
 }
 export type RegisterDonorErrorCode =
-  | SendErrorCode
-  | GetRoundErrorCode
-  | 'no-attestation'
-  | 'lookup-failed'
-  | 'other-account'
+  SendErrorCode | GetRoundErrorCode | 'no-attestation' | 'lookup-failed' | 'other-account'
 
 /**
  * Simulates `registerDonor` and returns its call. It sends nothing.

@@ -23,12 +23,7 @@ export interface SimulateDecisionParameters extends NetworkParameters {
 export type SimulateDecisionReturnType = DecisionSimulation
 
 export type SimulateDecisionErrorCode =
-  | DecisionErrorCode
-  | 'usage'
-  | 'bad-calls'
-  | 'no-such-contract'
-  | 'no-rpc'
-  | 'cannot-fork'
+  DecisionErrorCode | 'usage' | 'bad-calls' | 'no-such-contract' | 'no-rpc' | 'cannot-fork'
 
 /**
  * Runs the calls of a decision as the Safe, and tells whose money and which roles change. It sends nothing, and does not check votes

@@ -25,12 +25,7 @@ export interface SimulateRailProposalParameters extends RailParameters {
 export type SimulateRailProposalReturnType = ProposalSimulation
 
 export type SimulateRailProposalErrorCode =
-  | GetRailProposalErrorCode
-  | 'usage'
-  | 'bad-calls'
-  | 'no-such-contract'
-  | 'no-rpc'
-  | 'cannot-fork'
+  GetRailProposalErrorCode | 'usage' | 'bad-calls' | 'no-such-contract' | 'no-rpc' | 'cannot-fork'
 
 /**
  * Runs the calls of a proposal as the rail's timelock, and tells which balances, roles and storage slots change. It sends nothing, and

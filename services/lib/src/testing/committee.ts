@@ -40,7 +40,6 @@ export async function appointCommittee(sender: Sender, bondsAddress: Address): P
   const { client, manifest } = sender.network
   const bonds = { address: bondsAddress, abi: evidenceBondsAbi }
   const token = getTestToken(manifest)
-  // Hardhat also runs on Node 22, whose own crypto has no ML-DSA.
   const keyHashes = operators.map(({ mlDsaSeed }) => pqKeyHashOf(ml_dsa65.keygen(mlDsaSeed).publicKey))
   const committee = [addresses, keyHashes, signingOperators.length, 1n] as const
   const committeeId = await client.readContract({ ...bonds, functionName: 'committeeIdOf', args: committee })

@@ -164,7 +164,7 @@ async function sendParts(sending: Sending, file: File): Promise<string | null> {
   const { name, rows, currency } = file
   const offered = new Set<string>()
   let problem: string | null = null
-  for (let left = Number.POSITIVE_INFINITY; ; ) {
+  for (let left = Number.POSITIVE_INFINITY; ;) {
     const { whole, parts } = await platform.list(name)
     const filled = parts.filter(({ status }) => status !== 'DRAFT')
     if (whole && whole.status !== 'DRAFT')

@@ -74,7 +74,7 @@ function differenceOf({ state, ledger, is_handed: isHanded, held }: Row): string
 const PAGE = 2_000
 
 function* eachRow(store: Store): Generator<Row> {
-  for (let after: string | undefined = ''; after !== undefined; ) {
+  for (let after: string | undefined = ''; after !== undefined;) {
     const rows: Row[] = store.all<Row>(
       `SELECT order_id, payment_id, fiat_orders.state AS state, terms, sent_at, is_handed, payments.state AS ledger, answer,
      (SELECT max(fee) FROM payment_answers WHERE payment = payment_id AND said = 'returned') AS fee,

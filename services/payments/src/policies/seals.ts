@@ -40,7 +40,7 @@ function sealAll(own: Store, book: Store): string {
       for (const sale of sales) book.run('UPDATE sales SET seal = ? WHERE id = ?', sealOf(secret, sale), sale.id)
       return sales.at(-1)?.id
     })
-  for (let last = sealPage(''); last !== undefined; ) last = sealPage(last)
+  for (let last = sealPage(''); last !== undefined;) last = sealPage(last)
   own.run('INSERT INTO seal_key (secret) VALUES (?)', secret)
   return secret
 }

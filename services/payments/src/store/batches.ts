@@ -107,7 +107,7 @@ const KINDS = { all: '', lines: 'AND runId IS NOT NULL', single: 'AND runId IS N
 
 /** In the order of their rows. Single orders come before lines. */
 export function* eachOrder(store: Store, number: number, kind: keyof typeof KINDS = 'all'): Generator<BatchOrder> {
-  for (let after = 0; ; ) {
+  for (let after = 0; ;) {
     const rows = store.all<{ terms: string; row: number; isOpened: number; state: string }>(
       `SELECT terms, row, isOpened, state FROM payments JOIN payout_orders ON paymentId = id
        WHERE import = ? AND row > ? ${KINDS[kind]} ORDER BY row LIMIT ${ROWS_AT_ONCE}`,

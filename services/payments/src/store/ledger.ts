@@ -317,7 +317,7 @@ export function* eachPage(
   number: number,
   { from = 0, to = Number.MAX_SAFE_INTEGER, columns = '*' }: PaymentRange = {},
 ): Generator<Payment[]> {
-  for (let after = from - 1; ; ) {
+  for (let after = from - 1; ;) {
     const some = store.all<Payment>(
       `SELECT ${columns} FROM payments WHERE import = ? AND row > ? AND row <= ? ORDER BY row LIMIT ?`,
       ...[number, after, to, ROWS_AT_ONCE],

@@ -90,7 +90,7 @@ const PAGE = 2_000
 /** For states that most orders are in: it holds one page at a time. */
 export function* eachOrderIn(store: Store, state: OrderState): Generator<KnownOrder> {
   const sql = `SELECT *, rowid AS place FROM fiat_orders WHERE state = ? AND rowid > ? ORDER BY rowid LIMIT ${PAGE}`
-  for (let after: number | undefined = 0; after !== undefined; ) {
+  for (let after: number | undefined = 0; after !== undefined;) {
     const rows: (Row & { place: number })[] = store.all(sql, state, after)
     yield* rows.map(toOrder)
     after = rows.at(-1)?.place

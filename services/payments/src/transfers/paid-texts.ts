@@ -133,7 +133,7 @@ export async function textPaid(
     return delivery
   }
   let sentNow = 0
-  for (let after = 0, left = max; left > 0 && !isStopped; ) {
+  for (let after = 0, left = max; left > 0 && !isStopped;) {
     const due = store.all<Reader & { id: string; row: number; phone: string }>(
       `SELECT payments.id, row, amount, language, ${phone} AS phone FROM ${PAID}
        AND ${isDue} AND ${phone} <> '' AND row > ? ORDER BY row LIMIT ?`,

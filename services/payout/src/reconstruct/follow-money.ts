@@ -53,7 +53,7 @@ async function largestTo({ client }: ChainReader, address: Address, to: Address,
     search.assets !== undefined &&
     transfers.length > 0 &&
     transfers.reduce((sum, { value }) => sum + value, 0n) >= search.assets
-  for (let [toBlock, step] = [search.toBlock, FIRST_STEP_BLOCKS]; toBlock >= search.fromBlock && !isExplained(); ) {
+  for (let [toBlock, step] = [search.toBlock, FIRST_STEP_BLOCKS]; toBlock >= search.fromBlock && !isExplained();) {
     const fromBlock = toBlock - step < search.fromBlock ? search.fromBlock : toBlock - step + 1n
     const events = await readEvents(client, { ...query, fromBlock, toBlock })
     const older = events.map(({ args, transactionHash: tx, blockNumber }) => ({ ...args, tx, blockNumber }))

@@ -34,7 +34,7 @@ type Snapshot = z.infer<typeof snapshotSchema>
 async function list({ bucket, cipher }: Archive, kind: 'chunks' | 'snapshots'): Promise<Map<string, number>> {
   const prefix = `${cipher.id}/${kind}/`
   const sizes = new Map<string, number>()
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const { objects, isLast } = await bucket.list(prefix, after)
     for (const { name, bytes } of objects) sizes.set(name.slice(prefix.length), bytes)
     if (isLast) return sizes

@@ -18,7 +18,7 @@ export const hasWal = (db: DatabaseSync): boolean => db.prepare('PRAGMA journal_
 /** With a write-ahead log, readers wait for nobody. */
 export function share(db: DatabaseSync): void {
   db.exec(`PRAGMA busy_timeout=${BUSY_MS}`)
-  for (const deadline = performance.now() + BUSY_MS; ; ) {
+  for (const deadline = performance.now() + BUSY_MS; ;) {
     try {
       db.exec('PRAGMA journal_mode=WAL')
       break
@@ -61,7 +61,7 @@ export function createClaims(file: string) {
 /** Empties the write-ahead log, which has earlier versions of rows. It cannot run in a transaction. @throws NexusError `store-in-use` */
 export function truncateWal(store: Store): void {
   // While another process makes a checkpoint, SQLite does not wait.
-  for (const deadline = performance.now() + BUSY_MS; store.get('PRAGMA wal_checkpoint(TRUNCATE)')?.['busy'] === 1; ) {
+  for (const deadline = performance.now() + BUSY_MS; store.get('PRAGMA wal_checkpoint(TRUNCATE)')?.['busy'] === 1;) {
     if (performance.now() > deadline)
       throw tryAgainError(
         'store-in-use',

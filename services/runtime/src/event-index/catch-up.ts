@@ -98,7 +98,7 @@ export function readWithOwnScan(source: Scanner, folder: string, options: CatchU
 
   async function read(filter: EventFilter, blocks: Blocks): Promise<RpcEvent[]> {
     const found: (readonly RpcEvent[])[] = []
-    for (let from = blocks.from; from <= blocks.to; ) {
+    for (let from = blocks.from; from <= blocks.to;) {
       const listing = await listingAt(filter, { ...blocks, from })
       const end = listing?.to ?? Number(from + REQUESTS_PER_LOOK * source.pace.blocks) - 1
       const to = BigInt(Math.min(end, Number(blocks.to)))

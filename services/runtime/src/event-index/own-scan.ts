@@ -97,7 +97,7 @@ export function openOwnScan({ chain, folder, log = silentLog, clock = systemCloc
     let basis = kept?.basis ?? []
     if (index && target - index.anchor.number < (kept?.target === index.anchor.number ? minBlocks : 0)) return
     const { fromBlock } = scopeOf(manifest)
-    for (let step = STEP.minBlocks; !signal?.aborted; ) {
+    for (let step = STEP.minBlocks; !signal?.aborted;) {
       const startedAtMs = clock.nowMs()
       const done = index?.anchor.number ?? fromBlock - 1
       if (!index && done >= target) return

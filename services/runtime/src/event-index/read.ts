@@ -90,7 +90,7 @@ export function createIndexedReader(source: Scanner, options: IndexedReaderOptio
     const hasStrangers = isShared && contracts.length > scope.contracts.length
     let unsaved: { range: Blocks; events: RpcEvent[] }[] = []
 
-    for (let done = 0; done < ranges.length; ) {
+    for (let done = 0; done < ranges.length;) {
       const some = ranges.slice(done, done + REQUESTS_AT_ONCE)
       const answers = await Promise.allSettled(some.map(range => fetchRange(asked, range, hasStrangers)))
       for (const [n, range] of some.entries()) {

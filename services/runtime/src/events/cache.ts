@@ -87,7 +87,7 @@ export function openEventCache(source: EventSource, options: EventCacheOptions):
       unpruned = { from: gaps[0].from, finalHash: final.hash }
     }
     for (const gap of gaps)
-      for (let from = gap.from; from <= gap.to; ) {
+      for (let from = gap.from; from <= gap.to;) {
         // Until the endpoint has refused a range, the pace says nothing about how long the scan will take.
         const size = source.pace.blocks * REQUESTS_PER_SAVE
         const step = { from, to: min(gap.to, from + (from === gap.from ? min(size, FIRST_STEP_BLOCKS) : size) - 1n) }

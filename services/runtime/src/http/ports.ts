@@ -12,7 +12,7 @@ const LAST = 32_767
 /** `count` different ports that were free a moment ago, each reserved. @throws what `listen` throws when hardly any is free */
 export async function freePorts(count: number, host = '127.0.0.1'): Promise<number[]> {
   const ports: number[] = []
-  for (let failures = 0; ports.length < count; ) {
+  for (let failures = 0; ports.length < count;) {
     const port = FIRST + Math.floor(Math.random() * (LAST - FIRST + 1))
     try {
       await reserve(port)

@@ -102,7 +102,7 @@ export function openPoolsContract(address: Hex): PoolsContract {
     async function readPart({ productId, from, to }: Period & { productId: Hex }, part: number) {
       const found: InsuredProduct[] = []
       // A fallback is published before its product, so the chain of them ends.
-      for (let id = productId; id !== zeroHash; ) {
+      for (let id = productId; id !== zeroHash;) {
         const product = await readProduct(id)
         found.push({ ...product, productId: id, from, to, part, fallback: found.length })
         id = product.insteadId

@@ -8,11 +8,7 @@ import type { Calls } from './calls.ts'
 
 /** The moments after which a killed process must go on as if nothing had happened; tests kill there. */
 export type SenderStep =
-  | 'call-stored'
-  | 'transaction-stored'
-  | 'transaction-sent'
-  | 'transaction-mined'
-  | 'call-confirmed'
+  'call-stored' | 'transaction-stored' | 'transaction-sent' | 'transaction-mined' | 'call-confirmed'
 
 export interface SenderDeps {
   chain: Chain

@@ -86,7 +86,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
   /** The covers of a pool have the IDs that follow its own. The first one without a window ends the list. */
   async function readOffers(readAll: ReadAll, pool: SellingPool, expected: number): Promise<Cover[]> {
     const all: Cover[] = []
-    for (let more = expected + 1; more > 0; ) {
+    for (let more = expected + 1; more > 0;) {
       const found = await readAll<Cover>(
         Array.from({ length: more }, (_, n) => coverCall(coverIdOf(pool, all.length + n))),
       )

@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Constitution } from '../../../../types/ethers-contracts/index.ts'
 import { type Condition, condition } from './with-conditions.ts'
 import { addressOf, ethers, networkHelpers, ZeroAddress } from './world.ts'
@@ -362,7 +362,7 @@ describe('The list of conditions', () => {
     it('says of random conditions, added, taken out and answered in any order, what the reference says (long)', async () => {
       const { echo, targets } = world
       const addresses = await Promise.all([...targets, echo].map(addressOf))
-      const property = fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 14 }), async steps => {
+      const property = fc.property(fc.array(step, { minLength: 4, maxLength: 14 }), async steps => {
         await networkHelpers.loadFixture(fixture)
         const places: (Condition | undefined)[] = []
         const answers = ['0x', '0x', '0x']

@@ -88,7 +88,7 @@ export function reachOf(attack: Attack, seats: number, withinSeconds: number): P
   }
   const best: Partial<Record<ClassName, Reached>> = {}
   const seen = new Set<string>()
-  for (const queue = [first]; queue.length > 0; ) {
+  for (const queue = [first]; queue.length > 0;) {
     const moment = queue.pop()
     if (!moment || moment.at > withinSeconds) continue
     const { steps, ...rest } = moment
@@ -120,7 +120,7 @@ export function pausesBy(hostile: number, withinSeconds: number): number[] {
   const restsUntil = Array.from({ length: hostile }, () => 0)
   const pauses: number[] = []
   let targetRestedAt = 0
-  for (let at = 0; hostile >= 2 && at < withinSeconds; ) {
+  for (let at = 0; hostile >= 2 && at < withinSeconds;) {
     const rested = restsUntil.flatMap((until, seat) => (until <= at ? [seat] : []))
     const by = rested.length >= 2 ? rested.slice(0, 2) : hostile >= 4 ? [0, 1, 2, 3] : []
     // a contract rests as long as it was paused, and takes one more pause before that

@@ -136,7 +136,7 @@ export function reach(
 ): State[] {
   const first = begin(seats)
   const seen = new Map([[keyOf(first), first]])
-  for (const queue = [first]; queue.length > 0; ) {
+  for (const queue = [first]; queue.length > 0;) {
     const state = queue.pop()
     if (!state) break
     for (const next of nextOf(state, rule, honestMay)) {

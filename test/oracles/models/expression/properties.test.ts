@@ -1,6 +1,6 @@
 import { formula, payoutAt } from '@nexus/kit/formula'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { run as runFirst } from '../../../../oracles/models/expression/index.ts'
 import { clamp, findLowest, formatPayout, readPayout } from '../../../../oracles/models/expression/payout.ts'
 import { exactNumber, traceDataset } from '../../../../oracles/models/expression/trace.ts'
@@ -80,8 +80,8 @@ const hide = (values: number[], hidden: number[]) => values.map((value, n) => (h
 
 describe('expressions, for any data', () => {
   for (const [expression, plain] of EXPRESSIONS)
-    it(`${expression} equals plain arithmetic, and lies in its range whatever is hidden`, () => {
-      fc.assert(
+    it(`${expression} equals plain arithmetic, and lies in its range whatever is hidden`, async () => {
+      await fc.assert(
         fc.property(rain, gaps, fc.constantFrom('rain', 'unbounded'), (values, hidden, quantity) => {
           const params = { ...RAIN, 'rain.quantity': quantity, expression, decimals: 6 }
           const index = Number(run(dataset(days(values)), params, firstDays(20)).index.value ?? Number.NaN)
@@ -98,8 +98,8 @@ describe('expressions, for any data', () => {
     dataset(all.flatMap(([values, hidden], n) => days(hide(values, hidden), n ? { station: n } : { fallback: true })))
   const day = fc.oneof(fc.constant(20), fc.integer({ min: 1, max: 19 }))
 
-  it('gives the results of the first version', () => {
-    fc.assert(
+  it('gives the results of the first version', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...OF_BOTH_VERSIONS), sources, day, ([expression], all, until) => {
         const input = [
           gauges(all),
@@ -112,10 +112,10 @@ describe('expressions, for any data', () => {
     )
   })
 
-  it('pays by a table what the first version pays by the same knots, with gaps, gauges and early', () => {
+  it('pays by a table what the first version pays by the same knots, with gaps, gauges and early', async () => {
     const knots = '3:0.3/0/0 9:0/0/0.25 60:0.25/0.5/0.5 160:1/1/1'
     const pays = formula('down', 2, readPayout(knots, 2).knots)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...OF_BOTH_VERSIONS), sources, day, ([expression], all, until) => {
         const params = { ...RAIN, expression, lastDay: '06-20', tolerance: 3 }
         const { scaled } = runFirst(gauges(all), { ...params, payout: knots }, firstDays(until)).index
@@ -133,8 +133,8 @@ describe('expressions, for any data', () => {
     )
   })
 
-  it("traces the model's own range, and counts no hidden day", () => {
-    fc.assert(
+  it("traces the model's own range, and counts no hidden day", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...EXPRESSIONS), rain, gaps, ([expression], values, hidden) => {
         const [params, data] = [{ ...RAIN, expression, decimals: 6 }, dataset(days(hide(values, hidden)))]
         const { main } = traceDataset({ modelVersion: '2.1.0', params }, data, firstDays(20))
@@ -150,9 +150,9 @@ describe('expressions, for any data', () => {
     )
   })
 
-  it('never takes back what was certain, whatever gauges, gaps and fallback follow', () => {
+  it('never takes back what was certain, whatever gauges, gaps and fallback follow', async () => {
     const expressions = fc.constantFrom(...EXPRESSIONS.map(([text]) => text))
-    fc.assert(
+    await fc.assert(
       fc.property(expressions, sources, fc.integer({ min: 1, max: 19 }), (expression, all, day) => {
         const params = { ...RAIN, expression, payout: '0:0/0/0 500:1/1/1', lastDay: '06-20', tolerance: 3 }
         const paid = (until: number) => Number(run(gauges(all), params, firstDays(until)).index.value)
@@ -162,11 +162,11 @@ describe('expressions, for any data', () => {
     )
   })
 
-  it('clamps to an index that pays the same by the formula, one for each level stretch', () => {
+  it('clamps to an index that pays the same by the formula, one for each level stretch', async () => {
     const share = fc.constantFrom(0n, 4n * 10n ** 17n, 10n ** 18n)
     const index = fc.bigInt(-12n, 12n)
     const knot = fc.record({ x: index, below: share, at: share, above: share })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(knot, { minLength: 1, maxLength: 5, selector: ({ x }) => x }), index, (some, low) => {
         const knots = some.toSorted((a, b) => Number(a.x - b.x))
         const pays = (x: bigint) => payoutAt(formula('down', 1, knots), x).payoutWad
@@ -183,7 +183,7 @@ describe('expressions, for any data', () => {
     )
   })
 
-  it('evaluates any text, or refuses it at a place', () => {
+  it('evaluates any text, or refuses it at a place', async () => {
     const texts = EXPRESSIONS.map(([text]) => text.match(/[\w.]+|[<>=!]+|\S/g) ?? [])
     const odd = [
       'years',
@@ -203,7 +203,7 @@ describe('expressions, for any data', () => {
     const edits = fc.array(fc.tuple(fc.nat(), token), { minLength: 1, maxLength: 2 })
     const data = dataset(days([0, 30, null, 1, 0, 7], { variable: 'rain' }))
     let evaluated = 0
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...texts), edits, (tokens, changes) => {
         const expression = changes
           .reduce<string[]>((all, [n, text]) => all.with(n % all.length, text), tokens)

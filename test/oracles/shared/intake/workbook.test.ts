@@ -1,6 +1,6 @@
 import { deflateRawSync } from 'node:zlib'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { inflate } from '../../../../oracles/shared/intake/inflate.ts'
 import { workbookText } from '../../../../oracles/shared/intake/workbook.ts'
 import { parse } from '../../../../oracles/sources/csv/v2/parse.ts'
@@ -69,9 +69,9 @@ describe('Excel workbooks', () => {
     expect(refusalOf(() => inflate(bomb, 1_000)).code).to.equal('bad-workbook')
   })
 
-  it('are unpacked as zlib packed them, at any level', () => {
+  it('are unpacked as zlib packed them, at any level', async () => {
     const text = fc.array(fc.constantFrom('<row>', '<c r="A1">', '12.4', '0', 'é', '\n'), { maxLength: 2_000 })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.uint8Array({ maxLength: 5_000 }),

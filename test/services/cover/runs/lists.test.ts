@@ -1,7 +1,7 @@
 import { rejects } from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { bytesToHex, getAddress, type Hex, hashTypedData, sha256, toHex, zeroHash } from 'viem'
 import { buildMembers, buildReturns, buildStates, LINES, MEMBERS } from '../../../../services/cover/src/runs/formats.ts'
 import { coverGroupId, listGroupId } from '../../../../services/cover/src/runs/groups.ts'
@@ -100,7 +100,7 @@ describe('the lists of payout runs', () => {
     expect(() => buildReturns(zeroHash, [{ number: 2 ** 32, assets: 1n }])).to.throw('does not fit a uint32')
   })
 
-  it("gives every order the ID of viem's EIP-712", () => {
+  it("gives every order the ID of viem's EIP-712", async () => {
     const hex = (size: number) => fc.uint8Array({ minLength: size, maxLength: size }).map(bytes => bytesToHex(bytes))
     const address = hex(20).map(one => getAddress(one))
     const [amount, seconds] = [fc.bigInt(0n, 2n ** 128n - 1n), fc.integer({ min: 0, max: 2 ** 40 - 1 })]
@@ -117,7 +117,7 @@ describe('the lists of payout runs', () => {
       answerBy: seconds,
       replaces: hex(32),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1 }),
         address,

@@ -1,6 +1,6 @@
 import { ok, rejects } from 'node:assert/strict'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Hex, zeroHash } from 'viem'
 import { type BuiltRun, buildRun, MAX_ORIGINS } from '../../../../services/cover/src/runs/build.ts'
 import { checkRun } from '../../../../services/cover/src/runs/check.ts'
@@ -470,7 +470,7 @@ describe('payout runs, computed beside the real contract', () => {
       expect(read.map(line => line.state)).to.deep.equal(lines.map(line => line.state))
     }
   }
-  const seasons = fc.asyncProperty(fc.array(action, { minLength: 12, maxLength: 20 }), compareWithAccounts)
+  const seasons = fc.property(fc.array(action, { minLength: 12, maxLength: 20 }), compareWithAccounts)
 
   it('owes what an account for each person would, and can always pay it', () =>
     fc.assert(seasons, { numRuns: 3, endOnFailure: true }))

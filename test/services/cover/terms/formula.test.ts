@@ -15,7 +15,7 @@ import {
 } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import { AbiCoder, keccak256, solidityPacked } from 'ethers'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { plainPaidAssets, plainPayoutWad } from './reference.ts'
 
 const INT64_MIN = -(2n ** 63n)
@@ -42,8 +42,8 @@ const knots = fc
 const rounding = fc.constantFrom('down' as const, 'up' as const)
 
 describe('the payout formula', () => {
-  it('pays by the definition, as exact fractions say, for any formula and index', () => {
-    fc.assert(
+  it('pays by the definition, as exact fractions say, for any formula and index', async () => {
+    await fc.assert(
       fc.property(knots, rounding, coordinate, fc.bigInt(0n, 2n ** 96n), (list, way, x, cover) => {
         const { payoutWad } = payoutAt(formula(way, 2, list), x)
         expect(payoutWad).to.equal(plainPayoutWad(list, way === 'up', x))
@@ -89,8 +89,8 @@ describe('the payout formula', () => {
 })
 
 describe('the most a formula can pay', () => {
-  it('is never exceeded at any index, after both roundings', () => {
-    fc.assert(
+  it('is never exceeded at any index, after both roundings', async () => {
+    await fc.assert(
       fc.property(knots, rounding, coordinate, fc.bigInt(0n, 2n ** 96n), (list, way, x, cover) => {
         const f = formula(way, 2, list)
         const most = mostAssets(f, cover)
@@ -122,8 +122,8 @@ describe('the words of a formula', () => {
     )
   })
 
-  it('come back as they went', () => {
-    fc.assert(
+  it('come back as they went', async () => {
+    await fc.assert(
       fc.property(knots, rounding, fc.integer({ min: 0, max: 9 }), (list, way, decimals) => {
         const f = formula(way, decimals, list)
         expect(decodeFormula(encodeFormula(f))).to.deep.equal(f)

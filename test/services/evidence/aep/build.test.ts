@@ -7,7 +7,7 @@ import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { quickly } from '../../../support/process.ts'
 import { buildInput, feedOf, modelBundle, samplePack, sourceBundle, text } from './fixtures.ts'
 
@@ -104,10 +104,10 @@ describe('sealing a pack', () => {
     expect(codeOf(() => samplePack({ source: sourceBundle('export const parse = 1') }))).to.equal('code-differs')
   })
 
-  it('seals, zips, unzips and verifies any readings', () => {
+  it('seals, zips, unzips and verifies any readings', async () => {
     const reading = fc.tuple(fc.integer({ min: 1, max: 28 }), fc.integer({ min: -9999, max: 9999 }))
     const readings = fc.uniqueArray(reading, { minLength: 1, selector: ([day]) => day })
-    fc.assert(
+    await fc.assert(
       fc.property(readings, fc.integer({ min: 1, max: 2 ** 32 - 1 }), fc.boolean(), (days, sequence, provisional) => {
         const observations = days.map(([day, tenths]) => ({
           id: `r${day}`,

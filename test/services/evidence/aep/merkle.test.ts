@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { inclusionProof, leafHash, merkleRoot } from '@nexus/evidence/aep/merkle'
 import { toHex } from '@nexus/kit/canonical'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { rootFromProof, verifyInclusion } from '../../../support/reference/merkle.ts'
 
 const hash = (...parts: Uint8Array[]) => new Uint8Array(createHash('sha256').update(Buffer.concat(parts)).digest())
@@ -49,8 +49,8 @@ describe('the Merkle tree of RFC 9162', () => {
       expect(inclusionProof(leaves.slice(0, size), index).map(toHex)).to.deep.equal(proof)
     })
 
-  it('agrees with a naive tree, and every proof leads to its root, for any leaves', () => {
-    fc.assert(
+  it('agrees with a naive tree, and every proof leads to its root, for any leaves', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 40 }), { minLength: 1, maxLength: 70 }), contents => {
         const leaves = contents.map(content => leafHash(content))
         const root = toHex(merkleRoot(leaves))

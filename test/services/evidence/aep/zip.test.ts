@@ -2,7 +2,7 @@ import { clashOf } from '@nexus/evidence/aep/names'
 import { LIMITS, unzipPack, zipPack } from '@nexus/evidence/aep/zip'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { zipSync } from 'fflate'
 import { text } from './fixtures.ts'
 import { type RawEnd, type RawEntry, rawZip } from './raw-zip.ts'
@@ -125,9 +125,9 @@ describe('the zip form of a pack', () => {
       expect(refusalOf(() => zipPack(new Map([[name, text('')]]))).code, name).to.equal('bad-name')
   })
 
-  it('gives back any files it was given, whatever their order', () => {
+  it('gives back any files it was given, whatever their order', async () => {
     const name = fc.stringMatching(/^[a-z][A-Za-z0-9_-]{0,8}(\/[a-z0-9_-][a-z0-9._-]{0,8}){0,3}$/)
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.tuple(name, fc.uint8Array()), { selector: ([key]) => key.toLowerCase() }),
         files => {

@@ -2,7 +2,7 @@ import { rankOf, signersOf } from '@nexus/evidence/relayer/committee'
 import { isTurnOf } from '@nexus/evidence/relayer/lead'
 import type { Hex } from '@nexus/kit/canonical'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const operatorsOf = (n: number): Hex[] =>
   Array.from({ length: n }, (_, i): Hex => `0x${i.toString(16).padStart(40, '0')}`)
@@ -10,8 +10,8 @@ const feed = (n: bigint): Hex => `0x${n.toString(16).padStart(64, '0')}`
 const sizes = fc.integer({ min: 4, max: 31 })
 
 describe('who leads', () => {
-  it('gives each operator another rank, for any committee, feed and sequence', () => {
-    fc.assert(
+  it('gives each operator another rank, for any committee, feed and sequence', async () => {
+    await fc.assert(
       fc.property(
         sizes,
         fc.bigInt(0n, 2n ** 256n - 1n),
@@ -38,8 +38,8 @@ describe('who leads', () => {
     expect(rankOf({ operators: operatorsOf(4) }, `0x${'ff'.repeat(20)}`, feed(1n), 1)).to.equal(undefined)
   })
 
-  it('lets exactly one operator act at any moment, beginning with the leader, and each again and again', () => {
-    fc.assert(
+  it('lets exactly one operator act at any moment, beginning with the leader, and each again and again', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(10_000_000), (n, sinceMs) => {
         const acting = Array.from({ length: n }, (_, rank) => rank).filter(rank => isTurnOf(rank, n, sinceMs, 1_500))
         expect(acting).to.have.length(1)

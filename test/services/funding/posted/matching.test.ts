@@ -8,7 +8,7 @@ import { buildTree } from '@nexus/funding/legacy/posted/tree'
 import { root as isqrt } from '@nexus/funding/root'
 import { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Hex, pad, toHex } from 'viem'
 import { capped, clusterMatchOfGroups, matched, raw, root, treeRoot } from './reference.ts'
 
@@ -38,8 +38,8 @@ describe('Posted matching', () => {
       ['single units', 4n, 1n],
       ['the largest amounts', 2n ** 123n, 2n ** 126n],
     ] as const) {
-      it(`gives what the reference gives: ${variant}, ${size}`, () => {
-        fc.assert(
+      it(`gives what the reference gives: ${variant}, ${size}`, async () => {
+        await fc.assert(
           fc.property(contributions(5, most), list => {
             const round = roundOf(variant, parameter, 5, list)
             const expected = raw({ variant, parameter, budget: 0n, cap: 0n, projectCount: 5, contributions: list })
@@ -50,8 +50,8 @@ describe('Posted matching', () => {
       })
     }
 
-    it(`is, in every sum of a challenge, what its parts add up to: ${variant}`, () => {
-      fc.assert(
+    it(`is, in every sum of a challenge, what its parts add up to: ${variant}`, async () => {
+      await fc.assert(
         fc.property(contributions(5, 10n ** 9n), fc.nat(4), (list, project) => {
           const round = roundOf(variant, 10n ** 6n, 5, list)
           const sums = sumsOf(round)
@@ -90,10 +90,10 @@ describe('Posted matching', () => {
     })
   }
 
-  it('over the cap: the same end by the largest first as by all at once, and it is the only one', () => {
+  it('over the cap: the same end by the largest first as by all at once, and it is the only one', async () => {
     const raws = fc.array(fc.oneof(fc.bigInt(0n, 60n), fc.bigInt(0n, 10n ** 24n)), { maxLength: 9 })
     const money = fc.oneof(fc.bigInt(0n, 100n), fc.bigInt(0n, 10n ** 24n))
-    fc.assert(
+    await fc.assert(
       fc.property(raws, money, fc.integer({ min: 1, max: 10_000 }), (all, budget, bps) => {
         const cap = (budget * BigInt(bps)) / 10_000n
         const terms = { budgetAssets: budget, capAssets: cap }
@@ -120,8 +120,8 @@ describe('Posted matching', () => {
     )
   })
 
-  it('pairwise: no pair ever draws 2·M or more from all projects together', () => {
-    fc.assert(
+  it('pairwise: no pair ever draws 2·M or more from all projects together', async () => {
+    await fc.assert(
       fc.property(
         fc.bigInt(1n, 10n ** 12n),
         fc.array(fc.tuple(fc.bigInt(1n, 10n ** 30n), fc.bigInt(1n, 10n ** 30n)), { minLength: 1, maxLength: 8 }),
@@ -199,8 +199,8 @@ describe('Posted matching', () => {
     }
   })
 
-  it('cluster: one contributor to t projects draws (t − 1)·√(c·u) in each: the price of groups that overlap', () => {
-    fc.assert(
+  it('cluster: one contributor to t projects draws (t − 1)·√(c·u) in each: the price of groups that overlap', async () => {
+    await fc.assert(
       fc.property(fc.bigInt(10n ** 6n, 10n ** 15n), fc.integer({ min: 2, max: 8 }), (amount, t) => {
         const list = Array.from({ length: t }, (_, project) => ({ project, contributor: who(1), amount }))
         const share = root(amount * 10n ** 6n) / BigInt(t)
@@ -211,14 +211,14 @@ describe('Posted matching', () => {
     )
   })
 
-  it('takes the exact root of any integer', () => {
-    fc.assert(
+  it('takes the exact root of any integer', async () => {
+    await fc.assert(
       fc.property(fc.bigInt(0n, 2n ** 256n), n => {
         expect(isqrt(n)).to.equal(root(n))
       }),
       RUNS,
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt(1n, 2n ** 128n), n => {
         expect(isqrt(n * n)).to.equal(n)
         expect(isqrt(n * n - 1n)).to.equal(n - 1n)

@@ -3,7 +3,7 @@
  * list. The model is the phone company's own record of each payment. It knows nothing of states, funding or verdicts.
  */
 import { expect } from 'chai'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Hex } from 'viem'
 import { type BuiltRun, buildRun } from '../../../../services/cover/src/runs/build.ts'
 import { checkRun } from '../../../../services/cover/src/runs/check.ts'
@@ -238,11 +238,11 @@ describe("marked runs, with a hostile provider's key and an honest quorum (INV-R
     const w = await startRunsWorld(1)
     const start = await w.snapshot()
     const met = new Set<string>()
-    const seasons = fc.asyncProperty(fc.array(move, { minLength: 24, maxLength: 32 }), async moves => {
+    const seasons = fc.property(fc.array(move, { minLength: 24, maxLength: 32 }), async moves => {
       await start.restore()
       await playSeason(w, moves, met)
     })
-    await fc.assert(seasons, { seed: SEED, numRuns, unbiased: true, endOnFailure: true })
+    await fc.assert(seasons, { seed: SEED, numRuns, plugins: [fc.unbiased()], endOnFailure: true })
     return met
   }
 

@@ -4,7 +4,7 @@ import { combinations } from '@nexus/cover/terms/covers/formula'
 import canonicalize from 'canonicalize'
 import { expect } from 'chai'
 import { getAddress, keccak256, SigningKey, toUtf8Bytes, Wallet, ZeroHash } from 'ethers'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { zipSync } from 'fflate'
 import { plainPayoutWad } from '../../cover/terms/reference.ts'
 
@@ -76,7 +76,7 @@ describe('the stand-alone script', () => {
     )
   })
 
-  it('writes JSON in the form of RFC 8785: its own example, and anything', () => {
+  it('writes JSON in the form of RFC 8785: its own example, and anything', async () => {
     const example = JSON.parse(
       '{"numbers":[333333333.33333329,1E30,4.50,2e-3,0.000000000000000000000000001],"string":"\\u20ac$\\u000F\\u000aA\'\\u0042\\u0022\\u005c\\\\\\"\\/","literals":[null,true,false]}',
     )
@@ -88,7 +88,7 @@ describe('the stand-alone script', () => {
       '{"\\r":4,"1":5,"€":3,"😀":2,"\ufb33":1}',
     )
     const reference = canonicalize as unknown as (value: unknown) => string
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), value => {
         expect(auditor.canonical(value)).to.equal(reference(value))
       }),
@@ -96,12 +96,12 @@ describe('the stand-alone script', () => {
     expect(() => auditor.canonical('\ud800')).to.throw()
   })
 
-  it('pays by formula as exact fractions say', () => {
+  it('pays by formula as exact fractions say', async () => {
     const WAD = 10n ** 18n
     const fraction = fc.bigInt(0n, WAD)
     const knot = fc.record({ x: fc.bigInt(-60n, 60n), below: fraction, at: fraction, above: fraction })
     const knots = fc.uniqueArray(knot, { minLength: 1, maxLength: 16, selector: ({ x }) => x })
-    fc.assert(
+    await fc.assert(
       fc.property(knots, fc.boolean(), fc.bigInt(-70n, 70n), (list, up, x) => {
         const sorted = list.sort((a, b) => (a.x < b.x ? -1 : 1))
         expect(auditor.payout({ knots: sorted, up }, x).wad).to.equal(plainPayoutWad(sorted, up, x))
@@ -123,7 +123,7 @@ describe('the stand-alone script', () => {
     expect(payouts.length).to.be.greaterThan(5)
   })
 
-  it('counts the pack of a window that the contracts count, whatever became of the others', () => {
+  it('counts the pack of a window that the contracts count, whatever became of the others', async () => {
     const states = ['anchored', 'disputed', 'final', 'upheld', 'void'] as const
     const pack = fc.record({
       after: fc.nat(8),
@@ -132,7 +132,7 @@ describe('the stand-alone script', () => {
       state: fc.constantFrom(...states),
     })
     const seen = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(pack, { maxLength: 6 }),
         fc.nat(40),

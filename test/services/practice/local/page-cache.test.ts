@@ -79,7 +79,7 @@ describe('the cache of built pages', () => {
       write('dapp/page.ts', 'two')
       copySource('a')
       // The clock of a file system moves in steps.
-      for (const until = Date.now() + 20; Date.now() < until; ) write('dapp/page.ts', 'one')
+      for (const until = Date.now() + 20; Date.now() < until;) write('dapp/page.ts', 'one')
     })
     expect(await pageIn('b')).to.equal('one')
   })

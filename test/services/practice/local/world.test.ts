@@ -103,7 +103,7 @@ describe('the practice world (long)', () => {
     const peaks: Record<string, string> = {}
     for (const { name, id, key = '0x' } of readDevices(path.join(root, 'world/river/devices.json'))) {
       const readings: Reading[] = []
-      for (let head = START; ; ) {
+      for (let head = START; ;) {
         const reply = await fetch(`${world.urls.weather}/river/batches/${id}?after=${head.sequence}`)
         if (reply.status === 204) break
         const batch = JSON.parse(await reply.text())

@@ -37,7 +37,7 @@ function scale(days: Int32Array, amounts: Float64Array, isDaily: boolean): RainS
   const years: { total: number; wettest: number }[] = []
   let wet = 0
   let fine = 0
-  for (let row = 0; row < days.length; ) {
+  for (let row = 0; row < days.length;) {
     const yearEnd = (Math.floor((days[row] ?? 0) / DAYS_PER_YEAR) + 1) * DAYS_PER_YEAR
     let total = 0
     let wettest = 0

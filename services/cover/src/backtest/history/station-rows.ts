@@ -67,7 +67,7 @@ export function rowScanner({ delimiter, column, stationIn, add }: RowReader): (b
           while ((bytes[at + 1] ?? 0) > QUOTE) at++
         } else if (byte === QUOTE) {
           if (field <= column && at !== fieldStart && bytes[at - 1] !== QUOTE) isSimple = false
-          for (at++; at < length && bytes[at] !== QUOTE; ) at++
+          for (at++; at < length && bytes[at] !== QUOTE;) at++
         }
       }
       if (at >= length) break

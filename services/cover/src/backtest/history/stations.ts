@@ -54,7 +54,7 @@ export function stationSplitter(named: NamedColumns, valueName = 'rain', store =
   /** Begins with the bytes of a record that is not complete yet. */
   let [buffer, length] = [new Uint8Array(0), 0]
   const addText = (text: string) => {
-    for (let at = 0; at < text.length && addRows !== null; ) {
+    for (let at = 0; at < text.length && addRows !== null;) {
       if (length > MAX_RECORD) throw endlessQuote()
       const piece = text.slice(at, at + PIECE + 1)
       const room = length + Math.min(piece.length, PIECE) + 4 // a character has at most 4 bytes

@@ -24,7 +24,7 @@ export function fileStore(): BatchStore {
     append(bytes) {
       const position = size
       writing(() => {
-        for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at, bytes.length - at, position + at)
+        for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at, bytes.length - at, position + at)
       })
       size += bytes.length
       return position

@@ -24,14 +24,7 @@ const ONE_PPM = 1_000_000n
  * `sales-ended`: the brake has ended all sales permanently, so the sale is `closed`.
  */
 export type Suspension =
-  | 'no-consent'
-  | 'delisted'
-  | 'no-committee'
-  | 'no-seller'
-  | 'paused'
-  | 'sales-ended'
-  | PackSuspension
-  | IndexSuspension
+  'no-consent' | 'delisted' | 'no-committee' | 'no-seller' | 'paused' | 'sales-ended' | PackSuspension | IndexSuspension
 
 export interface Sale {
   sale: 'upcoming' | 'on-sale' | 'sold-out' | 'suspended' | 'closed'

@@ -31,7 +31,7 @@ export function readListFile(file: string): ListView | undefined {
     const head = parseHead(lines.next().value ?? '')
     if (!head) return undefined
     const entries = packedEntries(Math.ceil(stats.size / MIN_ENTRY_BYTES))
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const [, account, weight, salt, comma] = ENTRY.exec(lines.next().value ?? '') ?? []
       if (!weight) return undefined
       entries.push({ account: account as Address, weight: BigInt(weight), salt: salt as Hex }) // by the pattern
@@ -73,7 +73,7 @@ function parseHead(line: string): unknown {
 function* readLines(descriptor: number, size: number, shorten: (head: string) => string): Generator<string, undefined> {
   const chunk = Buffer.alloc(CHUNK_BYTES)
   let [begun, isHead] = ['', true]
-  for (let at = 0; at < size; ) {
+  for (let at = 0; at < size;) {
     const length = readSync(descriptor, chunk, 0, Math.min(CHUNK_BYTES, size - at), at)
     if (length === 0) break
     at += length

@@ -188,7 +188,7 @@ function blocksOf(database: Store, tx: Hex): number[] | undefined {
       visitProduct(productId, Number(from), Number(to), isClosed || n < fallbacks.length ? undefined : counted)
     for (const part of visit(`basket ${offered}`, true).flat()) {
       const [first, start, end] = part.split('/')
-      for (let productId = first; productId !== undefined; )
+      for (let productId = first; productId !== undefined;)
         productId = visitProduct(productId, Number(start), Number(end))
     }
     for (const aepId of counted) visitPack(aepId)

@@ -66,7 +66,7 @@ export async function fetchOpening(
   const [first] = next?.readings ?? []
   if (!next || !first || first.sequence === 1) return []
   let earlier: SignedBatch[] = []
-  for (let reached = Math.min(first.at, from); ; ) {
+  for (let reached = Math.min(first.at, from); ;) {
     const opening = findOpening(
       [...earlier, ...later].flatMap(({ readings }) => readings),
       metric,

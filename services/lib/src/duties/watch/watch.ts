@@ -63,7 +63,7 @@ export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = as
     if (contact && failed.count >= QUICK_TRIES && Date.now() - failed.atMs < RETRY_MS) return false
     const firstWaiting = () => channels.map(({ name }) => journal.waiting(name)[0]?.id ?? '').join('')
     const tell = createTeller(journal, channels, { sender, pauseSeconds: 0 })
-    for (let before = ''; before !== firstWaiting() && firstWaiting() !== ''; ) {
+    for (let before = ''; before !== firstWaiting() && firstWaiting() !== '';) {
       before = firstWaiting()
       await tell(Math.floor(Date.now() / 1_000))
     }

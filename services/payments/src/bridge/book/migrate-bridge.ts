@@ -32,7 +32,7 @@ const PAGE = 2_000
 const movedTables = () => ledgerTables().filter(({ name }) => !OWN_TABLES.includes(name))
 
 export function* eachRow(store: Store, table: string): Generator<Row> {
-  for (let after = -1; ; ) {
+  for (let after = -1; ;) {
     const rows = store.all(`SELECT rowid AS moved, * FROM ${table} WHERE rowid > ? ORDER BY rowid LIMIT ${PAGE}`, after)
     yield* rows
     if (rows.length < PAGE) return

@@ -14,7 +14,7 @@ const PAGE = 2_000
 
 /** Each entry once, however many copies of its vault there are. */
 export function* eachEntry(store: Store): Generator<KeptEntry> {
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const rows = store.all<{ payee: Hex; entry: string }>(
       `SELECT payee, entry FROM payees WHERE payee > ? AND entry <> '' ORDER BY payee, at DESC LIMIT ${PAGE}`,
       after,

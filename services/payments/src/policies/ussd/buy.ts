@@ -82,7 +82,7 @@ async function* order(
   const { currency } = deps
   const { say } = voice
   const limit = offer.subsidy ? say('atMost', { sum: voice.money(left, currency) }) : ''
-  for (let hint = limit; ; ) {
+  for (let hint = limit; ;) {
     const typed = yield* ask(voice, `${hint} ${say(insured ? 'askTopUp' : 'askSum', { currency })}`.trim())
     const sumAmount = /^\d{1,12}$/.test(typed) ? parseMoney(typed, currency) : 0n
     hint = limit

@@ -47,7 +47,7 @@ export async function* choose<T>(voice: Voice, text: string, choices: readonly (
     return { key, line: `${key} ${label}`, value }
   })
   const pages = paginate([text, ...options.map(({ line }) => line)].join('\n'), voice.say('more'))
-  for (let page = 0; ; ) {
+  for (let page = 0; ;) {
     const input: string = yield pages[page] ?? ''
     const chosen = options.find(({ key }) => key === input)
     const isAhead = pages.slice(page + 1).some(later => `\n${later}`.includes(`\n${input} `))

@@ -55,7 +55,7 @@ function convertTable(store: Store, cipher: Cipher, table: string, columns: read
   const select = `SELECT rowid AS converted, ${columns.join(', ')} FROM ${table} WHERE rowid > ? ORDER BY rowid LIMIT ?`
   const update = `UPDATE ${table} SET ${columns.map(column => `${column} = ?`).join(', ')} WHERE rowid = ?`
   let changed = 0
-  for (let after = 0; ; ) {
+  for (let after = 0; ;) {
     const rows = store.all<Row & { converted: number }>(select, after, ROWS_AT_ONCE)
     for (const row of rows) {
       after = row.converted

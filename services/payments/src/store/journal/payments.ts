@@ -90,7 +90,7 @@ function* findPayments(store: Store, where: string, only?: number): Generator<Le
     if (only !== undefined && number !== only) continue
     const name = owedName(purpose)
     const payout = retypedKey(purpose)
-    for (let after: number | undefined = -1; after !== undefined; ) {
+    for (let after: number | undefined = -1; after !== undefined;) {
       const page: { id: string; row: number; person: string; destination: string; bank: string }[] = store.all(
         `SELECT id, row, person, destination, bank FROM payments own WHERE import = ? AND row > ? AND ${where} ORDER BY row LIMIT ${PAGE}`,
         number,

@@ -2,9 +2,7 @@
 
 /** Something that we asked a provider for. `id` is that of the sale or of the payment. */
 export type Transfer =
-  | { kind: 'deposit'; id: string }
-  | { kind: 'refund'; id: string; attempt: number }
-  | { kind: 'payout'; id: string }
+  { kind: 'deposit'; id: string } | { kind: 'refund'; id: string; attempt: number } | { kind: 'payout'; id: string }
 
 /** `reversal`: the money of a transfer went back. `withdrawal`: to the insurer's own bank. */
 export type MovementKind = Transfer['kind'] | 'reversal' | 'fee' | 'top-up' | 'withdrawal' | 'unknown'

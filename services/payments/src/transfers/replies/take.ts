@@ -188,7 +188,7 @@ function reasonIn({ reason, status: word }: ReplyRow, status: Status): string {
 
 function* awaitingAnswer(store: Store, number: number, parts: ReadonlySet<number | null>) {
   const sorted = [...parts].map(Number).sort((a, b) => a - b)
-  for (let after = -1; ; ) {
+  for (let after = -1; ;) {
     const some = store.all<Pick<Payment, 'id' | 'row' | 'part'>>(
       `SELECT id, row, part FROM payments WHERE import = ? AND row > ? AND state = 'sent' AND part BETWEEN ? AND ?
        ORDER BY row LIMIT ?`,
