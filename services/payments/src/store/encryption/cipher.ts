@@ -35,12 +35,12 @@ export function createCipher(key: Uint8Array, salt: string): Cipher {
   const prefixBytes = Buffer.from(prefix)
   const textKey = derive('text')
   const bytesKey = derive('bytes')
-  // In wrap mode each `update` is a whole, independent operation.
-  const wrap = createCipheriv(WRAP, textKey, WRAP_IV)
-  const unwrap = createDecipheriv(WRAP, textKey, WRAP_IV)
+  // In wrap mode one `update` is the whole operation, and Node allows no second one.
+  const wrap = (text: string) => createCipheriv(WRAP, textKey, WRAP_IV).update(text, 'utf8')
+  const unwrap = (text: string) => createDecipheriv(WRAP, textKey, WRAP_IV).update(text, 'base64url')
 
   const decryptText = (text: string): string => {
-    const plain = unwrap.update(text.slice(prefix.length), 'base64url')
+    const plain = unwrap(text.slice(prefix.length))
     if (plain.length === 0) throw new Error('the value is cut short')
     return plain.toString()
   }
@@ -56,7 +56,7 @@ export function createCipher(key: Uint8Array, salt: string): Cipher {
 
   return {
     proof,
-    encryptText: text => (text === '' ? '' : prefix + wrap.update(text, 'utf8').toString('base64url')),
+    encryptText: text => (text === '' ? '' : prefix + wrap(text).toString('base64url')),
     encryptBytes(bytes) {
       const nonce = randomBytes(NONCE_BYTES)
       const cipher = createCipheriv('aes-256-gcm', bytesKey, nonce)
