@@ -62,6 +62,7 @@ describe('statements as banks write them', () => {
       ),
     'with two pages that both have the balances of the whole': () =>
       statementFile(day({ entries: all().slice(0, 1), page: 1 }), day({ entries: all().slice(1), page: 2 })),
+    'after an empty line': () => `\r\n${statementFile(day())}`,
     'with a second currency of the account': () =>
       statementFile(day(), statement({ from: 70, to: 70, currency: 'USD', id: '9' })),
   }

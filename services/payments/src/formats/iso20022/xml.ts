@@ -35,7 +35,8 @@ export function* chunksOf(file: string): Generator<Uint8Array> {
 
 /** Walks through an XML document of any size. Entities and document types, which can hide other files or endless text, are refused. @throws Refusal */
 export function readXml(chunks: Iterable<Uint8Array>, visitor: Visitor): void {
-  const parser = sax.parser(true)
+  // Some banks write several documents into one file.
+  const parser = sax.parser(true, { multipleDocuments: true })
   const stack: Element[] = []
   const refuse = (code: string, problem: string): never => {
     const line = parser.line + 1
@@ -45,25 +46,25 @@ export function readXml(chunks: Iterable<Uint8Array>, visitor: Visitor): void {
     const element = stack.at(-1)
     if (element && element.text.length < MAX_TEXT) element.text += text.slice(0, MAX_TEXT)
   }
-  parser.onerror = ({ message }) =>
-    /Unclosed root|Unexpected end/.test(message)
-      ? refuse('cut-off', 'the file ends too early: download it again')
-      : /before first tag/.test(message)
-        ? refuse('not-xml', 'this is no XML file. For a spreadsheet, give the number of the import before the file')
-        : refuse(
-            'bad-xml',
-            `this is no XML as banks write it (${excerpt(message.split('\n')[0] ?? '')}): download it again`,
-          )
+  parser.onerror = ({ message }) => {
+    // Some banks write an empty line before the declaration, which only `decoderFor` reads.
+    if (/XML declaration/.test(message)) parser.resume()
+    else if (/Unclosed root|Unexpected end/.test(message))
+      refuse('cut-off', 'the file ends too early: download it again')
+    else if (/before first tag/.test(message))
+      refuse('not-xml', 'this is no XML file. For a spreadsheet, give the number of the import before the file')
+    else
+      refuse(
+        'bad-xml',
+        `this is no XML as banks write it (${excerpt(message.split('\n')[0] ?? '')}): download it again`,
+      )
+  }
   parser.ondoctype = () => refuse('unsafe-xml', 'the file has a document type (DOCTYPE), and files of banks have none')
   parser.onopentag = ({ name, attributes }) => {
     const [, prefix = '', local = name] = /^(?:(.+):)?(.+)$/.exec(name) ?? []
     if (stack.length === MAX_DEPTH) refuse('unsafe-xml', `elements are more than ${MAX_DEPTH} levels deep`)
     const parent = stack.at(-1)
-    // Some banks write several documents into one file.
-    if (!parent) {
-      parser.closedRoot = false
-      visitor.document(attributes[prefix ? `xmlns:${prefix}` : 'xmlns'] ?? '')
-    }
+    if (!parent) visitor.document(attributes[prefix ? `xmlns:${prefix}` : 'xmlns'] ?? '')
     const path = !parent ? '' : parent.path ? `${parent.path}/${local}` : local
     stack.push({ path, text: '', attributes })
     visitor.open(path)
