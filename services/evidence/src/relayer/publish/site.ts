@@ -3,6 +3,7 @@ import path from 'node:path'
 import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
+import pLimit from 'p-limit'
 import { isStoreFailure, openBucket } from '../s3/client.ts'
 import type { BucketConfig, PublishConfig } from './config.ts'
 import { linkToTwin } from './link-twins.ts'
@@ -25,13 +26,19 @@ export interface Site {
 const TIMEOUT_MS = 120_000
 const READ_TIMEOUT_MS = 30_000
 const withTimeout = (signal: AbortSignal) => AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)])
+/** If the stores of one node wrote a pack at once, the later ones could link to each other, and leave the first with its own copy. */
+const inTurn = pLimit(1)
 
 export function openSite({ publicUrl, folder = '', s3 }: PublishConfig): Site {
   return {
     async write(file, signal) {
       if (s3) return upload(s3, file, signal)
-      await writeFileDurably(path.join(folder, file.name), file.bytes)
-      if (file.name.startsWith('packs/')) linkToTwin(folder, file.name, file.bytes)
+      const write = () => writeFileDurably(path.join(folder, file.name), file.bytes)
+      if (!file.name.startsWith('packs/')) return write()
+      await inTurn(async () => {
+        await write()
+        linkToTwin(folder, file.name, file.bytes)
+      })
     },
     serves: ({ name, bytes }, signal) =>
       servesDigest(`${publicUrl}/${name}`, { bytes: bytes.length, sha256: sha256Hex(bytes) }, signal),
