@@ -44,9 +44,9 @@ describe('a checkout', () => {
       JSON.stringify({
         packages: { 'node_modules/mocha': { version: '1' }, [ENGINE]: { optional: true, libc: ['glibc'] }, ...changes },
       })
-    const prepare = (...flags: string[]) =>
-      run(process.execPath, [...flags, 'scripts/prepare.mjs'], { npm_command: 'install' }).stdout
-    const bootstrap = () => run(process.execPath, ['scripts/bootstrap.mjs', 'scripts/nothing.mjs']).stderr
+    const prepare = () => run(process.execPath, ['scripts/prepare.mjs'], { npm_command: 'install' }).stdout
+    const bootstrap = () =>
+      run(process.execPath, ['scripts/bootstrap.mjs', 'scripts/nothing.mjs'], { npm_execpath: at('npm.cjs') }).stderr
 
     beforeEach(() => {
       for (const name of ['scripts/prepare.mjs', 'scripts/bootstrap.mjs', 'services/runtime/src/install.mjs'])
@@ -55,7 +55,7 @@ describe('a checkout', () => {
         write(name, '')
       for (const name of ['package-lock.json', 'node_modules/.package-lock.json']) write(name, lockWith())
       write('scripts/package.ts', "console.log('build', ...process.argv.slice(2))")
-      write('bin/npm', `#!/bin/sh\n"${process.execPath}" scripts/prepare.mjs > npm.log`)
+      write('npm.cjs', `require('node:child_process').execSync('"${process.execPath}" scripts/prepare.mjs > npm.log')`)
     })
 
     it('has the whole package, and is not installed again', () => {

@@ -50,6 +50,7 @@ describe('nexus init', () => {
       expect(await init(system)).to.include({ status: 0 })
       expect(readNetworkFile(path.join(cwd, 'network.json')).systems).to.include(system)
       const tested = JSON.parse(read('package.json')).devDependencies
+      tested.typescript = tested['typescript-native'].replace('npm:typescript@', '') // it checks the starters' types
       expect(tested).to.include(JSON.parse(read(cwd, 'package.json')).devDependencies)
       expect(read(cwd, '.gitignore')).to.include('\n/node/\n')
       const test = read(cwd, `${globSync('test/*.ts', { cwd })}`)
