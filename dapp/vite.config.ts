@@ -71,12 +71,34 @@ const noOffchainLookups = {
   },
 }
 
+/** A call of viem can replace the fields of its block, for which it loads 3 kB of ox. No page does that. */
+const noBlockOverrides = {
+  name: 'no-block-overrides',
+  transform: {
+    filter: { id: /viem\/_esm\/actions\/public\/call\.js/ },
+    handler: (code: string) =>
+      code.replace(
+        "import * as BlockOverrides from 'ox/BlockOverrides'",
+        "const BlockOverrides = { toRpc() { throw new Error('blockOverrides is left out of the pages') } }",
+      ),
+  },
+}
+
 /** viem has its ABIs of ENS in one file with that of tokens, which every page loads. The ENS actions get a copy of their own. */
 const lateEnsAbis = {
   name: 'late-ens-abis',
   transform: {
     filter: { id: /viem\/_esm\/(actions|utils)\/ens\// },
     handler: (code: string) => code.replace('/constants/abis.js', '/constants/abis.js?ens'),
+  },
+}
+
+/** The bundler keeps each ABI of viem that spreads another into itself, also if no page uses it. */
+const onlyUsedAbis = {
+  name: 'only-used-abis',
+  transform: {
+    filter: { id: /viem\/_esm\/constants\/abis\.js/ },
+    handler: (code: string) => code.replace(/ = (\[$.*?^\]);$/gms, ' = /* @__PURE__ */ (() => $1)();'),
   },
 }
 
@@ -101,6 +123,15 @@ const noJsonSchemas = {
   },
 }
 
+/** Zod can parse values that contain themselves, in 2 kB. The pages parse JSON, which has none. */
+const noCyclicValues = {
+  name: 'no-cyclic-values',
+  transform: {
+    filter: { id: /zod\/v4\/classic\/schemas\.js/ },
+    handler: (code: string) => code.replace('core.memoizer()', 'undefined'),
+  },
+}
+
 /** viem and ox each bring their own copy of the same hash functions. */
 const oneCopyOfHashes = {
   name: 'one-copy-of-hashes',
@@ -113,14 +144,27 @@ const oneCopyOfHashes = {
   },
 }
 
+const WITH_CODERS = /\/src\/(terms\/(covers\/terms|offer-document|terms)|feed|formula|wording\/wording)\.ts$/
+
 /** Terms use the coders of ox, with which Node starts faster. The pages have the same ones from viem already. */
 const oneCopyOfCoders = {
   name: 'one-copy-of-coders',
   enforce: 'pre' as const,
   resolveId: {
-    filter: { id: /^ox\/(AbiParameters|Address|TypedData)$/ },
+    filter: { id: /^ox\/(AbiParameters|Address|Hash|Hex|TypedData)$/ },
     handler: (_: string, importer: string | undefined) =>
-      /\/cover\/src\/terms\/(covers\/)?terms\.ts$/.test(importer ?? '') ? here('src/coders.ts') : null,
+      WITH_CODERS.test(importer ?? '') ? here('src/coders.ts') : null,
+  },
+}
+
+/** Credentials use functions of this module that need 4 kB of ox. A payout's proof gets a copy without them. */
+const smallBase64 = {
+  name: 'small-base64',
+  enforce: 'pre' as const,
+  resolveId: {
+    filter: { id: /^ox\/Base64$/ },
+    handler: (id: string, importer: string | undefined) =>
+      importer?.endsWith('/kit/src/proof-file.ts') ? `${fileURLToPath(import.meta.resolve(id))}?proof` : null,
   },
 }
 
@@ -265,11 +309,15 @@ export default defineConfig({
     lateUndeployedContracts,
     noSignatureChecksOnChain,
     noOffchainLookups,
+    noBlockOverrides,
     lateEnsAbis,
+    onlyUsedAbis,
     noLinksToViem,
     noJsonSchemas,
+    noCyclicValues,
     oneCopyOfHashes,
     oneCopyOfCoders,
+    smallBase64,
     onlyPlainQueries,
     namesOfPacks,
     modelsOfPacks,
