@@ -11,7 +11,9 @@ const MAX_INSTALL_MS = 900_000
 
 export const say = text => process.stderr.write(`nexus: ${text}\n`)
 export const fail = (code, message, status) => {
-  process.stderr.write(`${JSON.stringify({ code, message })}\n`)
+  const isForPerson = process.stderr.isTTY && !process.argv.includes('--json')
+  if (isForPerson) say(message)
+  else process.stderr.write(`${JSON.stringify({ code, message })}\n`)
   process.exit(status)
 }
 

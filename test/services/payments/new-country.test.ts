@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
@@ -44,6 +44,17 @@ describe('an insurer in Mozambique', () => {
     expect(readFileSync(path.join(root, 'list-problems.csv'), 'utf8').replaceAll('"', '')).to.match(
       /\n4,.*Situação says deceased.*\s+5,.*Observações says deceased.*\s+6,.*Decisão is rejeitado.*\s+7,.*Situação says withdrawn/,
     )
+  })
+
+  it('removes its table of problems once the list is corrected, and keeps a file of that name that is not its own', async () => {
+    const table = path.join(root, 'list-problems.csv')
+    await run(IMPORT, 'Nome;Telefone;Valor', 'Ana;841234501;100', 'Bento;84;100')
+    expect(readFileSync(table, 'utf8')).to.contain('wrong number')
+    await run(IMPORT, 'Nome;Telefone;Valor', 'Ana;841234501;100', 'Bento;841234502;100')
+    expect(existsSync(table)).to.equal(false)
+    writeFileSync(table, 'my notes')
+    expect((await run(IMPORT)).status).to.equal(0)
+    expect(readFileSync(table, 'utf8')).to.equal('my notes')
   })
 
   it('pays nobody in silence who may have died or left', async () => {

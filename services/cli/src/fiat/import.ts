@@ -104,7 +104,7 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   }
   const { read, columns, sheet, warnings } = list
   warnings.forEach(printWarning)
-  const [problemsFile = null] = isDry || read.problems.length === 0 ? [] : await writeProblems(file, read.problems)
+  const problemsFile = isDry ? null : await writeProblems(file, read.problems)
   const [first] = read.problems
   const document = {
     people: read.people.length,

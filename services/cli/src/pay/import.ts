@@ -13,7 +13,7 @@ import { importList, type ListRequest } from '@nexus/payments/transfers/import-l
 import { hitsWarning } from '@nexus/payments/transfers/screening/hits'
 import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
 import type { Store } from '@nexus/runtime/database/sqlite'
-import { writeOutputs } from '../cover/backtest/write.ts'
+import { removeOutput, writeOutputs } from '../cover/backtest/write.ts'
 import type { Input } from '../shared/fields.ts'
 import { keepHeapLean } from '../shared/lean-heap.ts'
 import { emit } from '../shared/output.ts'
@@ -58,7 +58,7 @@ export async function importFile(given: string, options: ImportOptions): Promise
   if (!dryRun && (isNew || (isPostgresUrl(folder) && done.number === 1))) console.error(keyNotice(keyFile))
   done.warnings.forEach(printWarning)
   if (hits) console.error(hits)
-  const [problemsFile = null] = dryRun || done.problems.length === 0 ? [] : await writeProblems(file, done.problems)
+  const problemsFile = dryRun ? null : await writeProblems(file, done.problems)
   const { total, problems, replaced, number } = done
   const document = { ...done, total: unscaleDecimal(total, currencyDecimals(template.currency)) }
   emit(
@@ -134,11 +134,15 @@ export const kindsOf = (problems: readonly Problem[]): string =>
 const firstOf = ([first]: readonly Problem[]): string => `row ${first?.row}: ${first?.problem}`
 
 const PROBLEMS = ['Row', 'Problem', 'What to do']
-export const writeProblems = (file: string, problems: readonly Problem[]): Promise<string[]> =>
-  writeOutputs({ file, folder: null, overwrite: false }, [
-    {
-      ending: '-problems.csv',
-      text: csvText([PROBLEMS, ...problems.map(({ row, kind, problem }) => [`${row}`, kind, problem])]),
-      mark: PROBLEMS.join(','),
-    },
-  ])
+
+/** Writes the table of problems beside a list, and returns its path. Without problems, it removes the table of an earlier run. */
+export async function writeProblems(file: string, problems: readonly Problem[]): Promise<string | null> {
+  const table = { ending: '-problems.csv', mark: PROBLEMS.join(',') }
+  if (problems.length === 0) {
+    await removeOutput(file, table)
+    return null
+  }
+  const text = csvText([PROBLEMS, ...problems.map(({ row, kind, problem }) => [`${row}`, kind, problem])])
+  const [written = null] = await writeOutputs({ file, folder: null, overwrite: false }, [{ ...table, text }])
+  return written
+}

@@ -87,9 +87,9 @@ async function checkList(
     })
   const all = [...problems, ...refused].sort((a, b) => a.row - b.row)
   const payable = people.length - refused.length
-  const [table] = all.length === 0 ? [] : await writeProblems(file, all)
+  const table = await writeProblems(file, all)
   return [
-    table === undefined
+    table === null
       ? good(name, `${peopleText(payable)}, no mistakes`)
       : bad(name, `${kindsOf(all)}; ${peopleText(payable)} without mistakes`, `correct the rows in ${table}`),
     ...(unanswered === 0

@@ -197,7 +197,7 @@ function askPurpose(error: unknown): ListQuestion | null {
     Number(error.details['import']),
     Number(error.details['people']),
   ]
-  const message = `${people} of these people are in import ${number} already. Is this "${purpose}", corrected, or another payout?`
+  const message = `${people} of these people were imported before, such as in import ${number}. Is this "${purpose}", corrected, or another payout?`
   return { about: 'purpose', code: error.code, message, purpose, import: number, people }
 }
 

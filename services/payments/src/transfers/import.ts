@@ -302,7 +302,7 @@ function refuseOtherPurpose(store: Store, { people, isPurposeGiven }: ImportRequ
   const { count, first } = found
   throw inputError(
     'which-purpose',
-    `${count} of these people are in import ${first.number} already, by their number or ID. If this is the same payout, corrected, add --purpose "${first.purpose}". If they are to be paid once more, add --purpose with a new name`,
+    `${count} of these people were imported before, by their number or ID, such as in import ${first.number}. If this is the same payout, corrected, add --purpose "${first.purpose}". If they are to be paid once more, add --purpose with a new name`,
     { import: first.number, purpose: first.purpose, people: count },
   )
 }

@@ -140,7 +140,7 @@ describe('a payout on an index over rails', () => {
     await writeFile(file, JSON.stringify(manifest))
     const run = (...args: string[]) => nexus(['report', ...args, '--rpc', world.url, '--manifest', file])
     const made = await run('rails', '--from', '2012-03-16', '--to', '2012-03-17', '--out', out)
-    expect(made.stdout, made.stderr).to.match(/^Hills +hills +20 +unknown +given +7 unknown mm$/m)
+    expect(made.stdout, made.stderr).to.match(/^Hills +hills +20 +unknown +given +7, unknown mm$/m)
     expect((await run('verify', out)).stdout).to.include('from the chain')
   })
 })

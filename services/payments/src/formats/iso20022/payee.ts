@@ -33,7 +33,7 @@ export function readPayee(
   const name = letters === 'all' ? cells.name.normalize('NFC').trim() : latinText(cells.name)
   if (!name)
     return missing(
-      'the name must be written in Latin letters without special signs, as the bank of this person knows it',
+      'write the name in Latin letters, as the bank of this person knows it. If your bank takes other scripts, set "letters": "all" in its file',
       'name',
     )
   if (name.length > 70) return missing('the name is too long: banks take at most 70 characters', 'name')
