@@ -48,9 +48,9 @@ describe('an insurer in Mozambique', () => {
 
   it('removes its table of problems once the list is corrected, and keeps a file of that name that is not its own', async () => {
     const table = path.join(root, 'list-problems.csv')
-    await run(IMPORT, 'Nome;Telefone;Valor', 'Ana;841234501;100', 'Bento;84;100')
+    await run(IMPORT, 'Código;Nome;Telefone;Valor', '1;Ana;841234501;100', '2;Bento;84;100')
     expect(readFileSync(table, 'utf8')).to.contain('wrong number')
-    await run(IMPORT, 'Nome;Telefone;Valor', 'Ana;841234501;100', 'Bento;841234502;100')
+    await run(IMPORT, 'Código;Nome;Telefone;Valor', '1;Ana;841234501;100', '2;Bento;841234502;100')
     expect(existsSync(table)).to.equal(false)
     writeFileSync(table, 'my notes')
     expect((await run(IMPORT)).status).to.equal(0)
