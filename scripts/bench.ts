@@ -1,5 +1,5 @@
 /**
- * Measures the table "Speed" of docs/reference/benchmarks.md: `npm run bench -- [--beside CHECKOUT] [--print] [--small] [GROUP …]`.
+ * Measures the table "Speed" of docs/reference/benchmarks.md: `npm run bench -- [--beside CHECKOUT [--beside-node PROGRAM]] [--print] [--small] [GROUP …]`.
  *
  * A whole run refuses a busy machine, and writes that page, the gas reference and their data. With `--print`, `--small` or the names
  * of groups, it only prints the figures, on any machine. `--beside` repeats the work with another installed checkout, such as the
@@ -45,7 +45,12 @@ function refuse(message: string): never {
 }
 
 const { values, positionals } = parseArgs({
-  options: { beside: { type: 'string' }, print: { type: 'boolean' }, small: { type: 'boolean' } },
+  options: {
+    beside: { type: 'string' },
+    'beside-node': { type: 'string' },
+    print: { type: 'boolean' },
+    small: { type: 'boolean' },
+  },
   allowPositionals: true,
 })
 const unknown = positionals.find(name => !Object.hasOwn(GROUPS, name))
@@ -53,7 +58,8 @@ if (unknown !== undefined) refuse(`unknown group "${unknown}"; use one of: ${Obj
 const beside = values.beside === undefined ? undefined : path.resolve(values.beside)
 if (beside !== undefined && !existsSync(path.join(beside, 'dist/services/cli/src/main.js')))
   refuse(`${beside} is no installed checkout: run \`npm ci\` there`)
-const options = { beside, isSmall: values.small === true }
+const besideNode = values['beside-node'] && path.resolve(values['beside-node'])
+const options = { beside, besideNode, isSmall: values.small === true }
 const release = beside && readPackage(beside).version
 const isRecording = !values.print && !values.small && positionals.length === 0
 
@@ -86,7 +92,9 @@ if (failed.length > 0) {
 
 if (isRecording) {
   await requireQuiet()
-  const conditions = `All times are from one run on a quiet machine: ${describeMachine()}.`
+  const version = besideNode && execFileSync(besideNode, ['-p', 'process.versions.node'], { encoding: 'utf8' }).trim()
+  const other = version ? ` Release ${release} ran on Node ${version}.` : ''
+  const conditions = `All times are from one run on a quiet machine: ${describeMachine()}.${other}`
   const rates: Rates = { conditions, release, rows }
   writeFileSync('docs/rates.json', `${JSON.stringify(rates, null, 2)}\n`)
   writeBenchmarks()

@@ -216,7 +216,7 @@ npm run bench -- --beside CHECKOUT tour   # prints one group of rows, on any mac
 npm run bench -- --small                  # tries every row on a small input
 \`\`\`
 
-\`CHECKOUT\` is a clone of a release in which \`npm ci\` has run. It does the same work in the same run, and the last column divides by its processor time, disk or requests. An empty cell was not measured beside it. An unknown name of a group lists them all.
+\`CHECKOUT\` is a clone of a release in which \`npm ci\` has run. It does the same work in the same run, and the last column divides by its processor time, disk or requests. Release 0.4.0 cannot use a ledger on Node 26, so add \`--beside-node\` with the path of a Node 24 for it. An empty cell was not measured beside it. An unknown name of a group lists them all.
 
 ${table(['What a user does', 'Nexus', 'Peer', `Nexus ÷ ${rates.release ?? 'release'}`], rates.rows)}
 
@@ -224,6 +224,7 @@ ${table(['What a user does', 'Nexus', 'Peer', `Nexus ÷ ${rates.release ?? 'rele
 - The script for [pandas](../../scripts/bench/portfolio.py) must find the same expected losses. Nexus also checks each station, fits a trend and a distribution, and writes a report, and so it takes longer. About a quarter of its processor time is V8's compiling and collecting in other threads. Of the rest, for total rain, the sealed reader takes about a quarter. A tenth each goes to hashing and splitting the file, to the range and the fitted loss, to the index and its means for gaps, and to the start. Degree days take longer, because the reader runs once for each variable.
 - \`cover new\` spends about two thirds of its time in the reader \`series\`, on the source's JSON, and a tenth on its garbage. That released reader reads each answer once, so only a new version of it can save much more. \`cover pool\` spends under a tenth on reading, and most on prices, documents and its start.
 - The ledger of the payments is encrypted. Of the time for 60,000 payments, about a fifth each goes to the cipher, to SQLite and to the start of three commands, and a tenth to reading the list.
+- Matching is slower than in 0.4.0, which split a table's bytes by itself. Now csv-parse reads every list, and takes about two fifths of this time.
 - A command's start is mostly the running of modules: \`nexus pool\` builds the schemas and actions of all its subcommands.
 - Before its first page, \`nexus up --play\` deploys a network, hands it over to the seats, opens a rail and pays a past season, with the real services. Built pages save none of that work.
 - The rows of a feed come from a real node, and count the requests of its observatory and operators together.
