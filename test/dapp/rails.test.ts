@@ -90,7 +90,7 @@ describe('the page of a rail, and the emergency stop', () => {
     await says('This account is neither a guardian nor a seat.')
     wallet.privateKey = first.privateKey
     await confirm()
-    await page.getByRole('link', { name: 'The decision' }).click()
+    await page.getByRole('status').getByRole('link', { name: 'The decision' }).click()
     await says('A pool pays wrong amounts')
     await says('1 of 2 yes votes')
     expect(await pausedUntil()).to.equal(before)

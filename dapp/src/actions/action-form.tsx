@@ -85,6 +85,8 @@ export function ActionForm({ action, given = {}, controls = {}, children, ...sen
 }
 
 interface ActionButtonProps extends ActionFormProps {
+  /** Opened for another occasion, the form starts anew. While it is open, it stays as it is. */
+  occasion?: number
   /** The action's title, if there is none. */
   button?: string
   isMain?: boolean
@@ -93,11 +95,18 @@ interface ActionButtonProps extends ActionFormProps {
 }
 
 /** A button that opens the form in a dialog. */
-export function ActionButton({ button, isMain = false, isOffered = true, ...form }: ActionButtonProps) {
+export function ActionButton({ button, isMain = false, isOffered = true, occasion, ...form }: ActionButtonProps) {
   const title = useSay()(form.action.title)
+  const [openedFor, setOpenedFor] = useState(occasion)
   return (
-    <Dialog button={button ?? title} title={title} isMain={isMain} isOffered={isOffered}>
-      <ActionForm {...form} />
+    <Dialog
+      button={button ?? title}
+      title={title}
+      isMain={isMain}
+      isOffered={isOffered}
+      opened={() => setOpenedFor(occasion)}
+    >
+      <ActionForm key={openedFor} {...form} />
     </Dialog>
   )
 }

@@ -81,7 +81,7 @@ export function Milestones({
       <div className="actions">
         <ActionButton
           {...form}
-          key={released}
+          occasion={released}
           isSameRequest={() => false}
           action={withNames(collectPayouts, named.names)}
           given={{ ...given, to: '' }}
