@@ -216,7 +216,7 @@ npm run bench -- --beside CHECKOUT tour   # prints one group of rows, on any mac
 npm run bench -- --small                  # tries every row on a small input
 \`\`\`
 
-\`CHECKOUT\` is a clone of a release in which \`npm ci\` has run. It does the same work in the same run, and the last column divides by its processor time, disk or requests. Release 0.4.0 cannot use a ledger on Node 26, so add \`--beside-node\` with the path of a Node 24 for it. An empty cell was not measured beside it. An unknown name of a group lists them all.
+\`CHECKOUT\` is a clone of a release in which \`npm ci\` has run. It does the same work in the same run, and the last column divides by its processor time, disk or requests. Release 0.4.0 cannot use a ledger on Node 26, so give it the path of a Node 24: \`npm run bench -- --beside CHECKOUT --beside-node PATH\`. An empty cell was not measured beside it. An unknown name of a group lists them all.
 
 ${table(['What a user does', 'Nexus', 'Peer', `Nexus ÷ ${rates.release ?? 'release'}`], rates.rows)}
 
