@@ -75,6 +75,12 @@ contract EvidenceOutbox is IEvidenceOutbox {
     function resend(bytes calldata body) external payable {
         bytes32 entryHash = keccak256(body);
         if (!_isSent[entryHash]) revert Outbox_NotSent(entryHash);
+        AepId aepId = abi.decode(body, (Entry)).aepId;
+        // The message could not announce a retraction that is not sent yet.
+        if (AepId.unwrap(aepId) != 0 && sentAs[aepId] != AnchorState.Void) {
+            (, , AnchorState state) = registry.evidenceOf(aepId);
+            if (state == AnchorState.Void) revert Outbox_NotFinal(aepId, state);
+        }
         _dispatch(body);
     }
 

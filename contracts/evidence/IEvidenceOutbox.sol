@@ -56,7 +56,7 @@ interface IEvidenceOutbox {
     error Outbox_RepeatedFeed(FeedId feedId);
     /// @notice The pack belongs to a feed that the route does not name.
     error Outbox_OtherFeed(FeedId feedId);
-    /// @notice The pack is still open, or became void before it was sent.
+    /// @notice The pack is still open, or became void before it was sent. To resend a void pack, send its retraction first.
     error Outbox_NotFinal(AepId aepId, AnchorState state);
     /// @notice The pack was sent in the state that it has now.
     error Outbox_AlreadySent(AepId aepId, AnchorState state);
@@ -78,7 +78,7 @@ interface IEvidenceOutbox {
     /// operators' signatures still count. Like every message, it announces the last retraction, which stops the mirror's
     /// reads until it is accepted. Anyone can call. The caller pays the bridge's fee, and gets back any ether above it.
     /// @param body the `entry` of a `Sent` event
-    /// @custom:reverts Outbox_NotSent, Outbox_FeeShort
+    /// @custom:reverts Outbox_NotSent, Outbox_NotFinal, Outbox_FeeShort
     function resend(bytes calldata body) external payable;
 
     /// @notice Returns the bridge's fee in wei for `send` now. It reverts as `send` does if nothing is due.

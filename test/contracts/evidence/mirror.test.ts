@@ -320,6 +320,7 @@ describe('A retraction on an EvidenceMirror (INV-EV-35)', () => {
       await accept(entry)
     }
     await findFalse(aepId)
+    await refuses(outbox.resend(body, { value: FEE }), outbox, 'Outbox_NotFinal', aepId, State.void)
     const retraction = await send(aepId)
     await resend(body)
     await refuses(feed.latestAnswer(), mirror, 'Mirror_RetractionPending', 2, 1)
@@ -366,6 +367,7 @@ describe('The committee of an EvidenceMirror', () => {
     const [old, next] = [committeeOf(operators), committeeOf(second)]
     const { body } = await send(HAND_OVER)
     await refuses(send(HAND_OVER), outbox, 'Outbox_SameCommittee', next)
+    await outbox.resend(body, { value: FEE })
     await bridge(body)
     await refuses(accept(body, second), mirror, 'Mirror_OtherCommittee', next, old)
     await expect(accept(body)).to.emit(mirror, 'Accepted').withArgs(1, ZeroHash, ZeroHash, State.none, next)
