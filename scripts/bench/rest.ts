@@ -35,7 +35,7 @@ async function countByProcess(world: World): Promise<Map<string, number>> {
   return new Map(processes.map(({ name, requests }) => [name, requests]))
 }
 
-const world = await maize.open(maize.createSchedule(1, [3, 20], []), {})
+const world = await maize.open(maize.createSchedule(1, [3, 20], { kinds: [] }), {})
 try {
   const { network } = world
   for (const [name, step] of maize.steps) {

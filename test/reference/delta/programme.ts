@@ -40,6 +40,20 @@ const SEASON: Record<string, (world: City, year: number) => unknown> = {
 const listSeasonSteps = (year: number) =>
   Object.entries(SEASON).map(([name, step]): Step<City> => [`${year}: ${name}`, world => step(world, year)])
 
+const FIRST_YEAR: readonly Step<City>[] = [
+  ['deploy the network', deployNetwork],
+  ['write the files', writeFiles],
+  ['open the rails', openRails],
+  ...listSeasonSteps(YEARS[0]),
+  ['review the projects', reviewProjects],
+  ['cast the ballots', castBallots],
+  ['pay the projects', payProjects],
+  ['finish the dyke', finishDyke],
+  ['hear a complaint', hearComplaint],
+  ['compare the money of the case', auditComplaint],
+]
+const ALARMS: Step<City> = ['check the alarms', auditAlarms]
+
 export const delta: Programme<City> = {
   name: 'delta',
   kinds: KINDS,
@@ -48,20 +62,13 @@ export const delta: Programme<City> = {
   open: openCity,
   oldFaults: OLD_FAULTS,
   steps: [
-    ['deploy the network', deployNetwork],
-    ['write the files', writeFiles],
-    ['open the rails', openRails],
-    ...listSeasonSteps(YEARS[0]),
-    ['review the projects', reviewProjects],
-    ['cast the ballots', castBallots],
-    ['pay the projects', payProjects],
-    ['finish the dyke', finishDyke],
-    ['hear a complaint', hearComplaint],
-    ['compare the money of the case', auditComplaint],
+    ...FIRST_YEAR,
     ...listSeasonSteps(YEARS[1]),
     ['compare grants and bonds', auditGrantsAndBonds],
     ['end the period', world => passTime(world, `${YEARS[1]}-09-20T01:00Z`)],
     ["compare the city's report", auditReport],
-    ['check the alarms', auditAlarms],
+    ALARMS,
   ],
+  shortSteps: [...FIRST_YEAR, ALARMS],
+  lastingKinds: ['lost-reviewer', 'hostile-reviewer'],
 }

@@ -1,6 +1,6 @@
 /** What a seed decides: households, floods, ballots, the ruling and the troubles. It imports nothing of the product. */
 import { draw } from '../../../examples/maize/invent.ts'
-import { COMMON_KINDS, drawTroubles, isOneOf, pick, type Trouble, YEARS } from '../engine/troubles.ts'
+import { type Choice, COMMON_KINDS, drawTroubles, isOneOf, pick, type Trouble, YEARS } from '../engine/troubles.ts'
 
 /** Shillings for a dollar. */
 export const RATE = 125
@@ -71,11 +71,11 @@ function drawFlood(seed: number, year: number, troubles: readonly Trouble<Kind>[
   }
 }
 
-export function createSchedule(seed: number, [people = 0]: readonly number[], wanted?: readonly string[]) {
+export function createSchedule(seed: number, [people = 0]: readonly number[], choice: Choice = {}) {
   if (people < MIN_HOUSEHOLDS) throw new RangeError(`a city needs at least ${MIN_HOUSEHOLDS} households`)
   const whole = (below: number, ...keys: (string | number)[]) => Math.floor(below * draw(seed, ...keys))
   const drawn = drawTroubles(seed, KINDS, {
-    wanted,
+    choice,
     fixed: {
       ...Object.fromEntries(OF_FIRST_YEAR.map(kind => [kind, { year: YEARS[0] }])),
       'lost-clerk': { year: YEARS[1] },

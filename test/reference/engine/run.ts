@@ -2,7 +2,7 @@
 import { cpSync, rmSync } from 'node:fs'
 import { refuseFalseAlarms } from './alarms.ts'
 import { measureRun } from './figures.ts'
-import type { Schedule } from './troubles.ts'
+import { type Choice, has, type Schedule, YEARS } from './troubles.ts'
 import type { World } from './world.ts'
 
 export type Step<W> = readonly [name: string, run: (world: W) => unknown]
@@ -25,17 +25,23 @@ export interface Programme<W extends World> {
   name: string
   kinds: readonly string[]
   smallSize: readonly number[]
-  /** @param kinds the troubles to have in place of the seed's own @throws RangeError for a size that it cannot have */
-  createSchedule(seed: number, size: readonly number[], kinds?: readonly string[]): W['schedule']
+  /** @throws RangeError for a size that it cannot have */
+  createSchedule(seed: number, size: readonly number[], choice?: Choice): W['schedule']
   /** @param env for every command and service */
   open(schedule: W['schedule'], env: NodeJS.ProcessEnv): Promise<W>
   steps: readonly Step<W>[]
+  /** The steps of a run that leaves out the second year. */
+  shortSteps: readonly Step<W>[]
+  /** These troubles come in the first year, and only the second shows their outcome. */
+  lastingKinds: readonly string[]
   oldFaults: Record<string, OldFault>
 }
 
 export interface RunOptions {
   size?: readonly number[] | undefined
-  troubles?: readonly string[] | undefined
+  choice?: Choice
+  /** The run leaves out the second year, unless a trouble needs it. */
+  isShort?: boolean | undefined
   onStep?: (name: string, seconds: number) => void
   /** Chain and services stay until this resolves. */
   onFailure?: (world: World, cause: unknown) => Promise<void>
@@ -44,11 +50,19 @@ export interface RunOptions {
   patches?: readonly Patch[]
 }
 
-function describeTroubles(name: string, size: readonly number[], { seed, troubles }: Schedule): string {
-  const kinds = troubles.map(one => one.kind).join() || 'none'
+function describeTroubles(
+  name: string,
+  size: readonly number[],
+  { seed, troubles }: Schedule,
+  { choice = {}, isShort }: RunOptions,
+): string {
+  const options = [`--size ${size}`, `--troubles ${troubles.map(one => one.kind).join() || 'none'}`]
+  if (choice.year !== undefined) options.push(`--year ${choice.year}`)
+  if (choice.phase !== undefined) options.push(`--phase ${choice.phase + 1}`)
+  if (isShort) options.push('--short')
   return [
     ...troubles.map(({ kind, year, phase, moment }) => `  ${kind}: ${year}, phase ${phase + 1}, ${moment}`),
-    `Run it again, also with fewer: npm run simulate -- ${name} ${seed} --size ${size} --troubles ${kinds}`,
+    `Run it again, also with fewer: npm run simulate -- ${name} ${seed} ${options.join(' ')}`,
   ].join('\n')
 }
 
@@ -59,22 +73,31 @@ export async function runStep<W extends World>(world: W, [name, step]: Step<W>):
   refuseFalseAlarms(world)
 }
 
+/** A run says nothing about a trouble that found no occasion, such as a fault of a payment in a year without one. */
+export function requireStruck({ schedule, struck }: World): void {
+  const missed = schedule.troubles.filter(one => !struck.has(one)).map(one => one.kind)
+  if (missed.length > 0) throw new Error(`${missed.join(', ')} never struck: choose another seed, year or phase`)
+}
+
 /** @throws if anybody ends with another amount than the checker says, nobody is told of what is due, or an alarm is false */
 export async function runProgramme<W extends World>(programme: Programme<W>, seed: number, options: RunOptions = {}) {
-  const { size = programme.smallSize, onStep, onFailure, patches, until } = options
-  const schedule = programme.createSchedule(seed, size, options.troubles)
+  const { size = programme.smallSize, choice = {}, onStep, onFailure, patches, until } = options
+  const schedule = programme.createSchedule(seed, size, choice)
+  const needsSecondYear = has(schedule, ...programme.lastingKinds) || schedule.troubles.some(one => one.year > YEARS[0])
+  const steps = options.isShort && !needsSecondYear ? programme.shortSteps : programme.steps
   const world = await programme.open(schedule, patches ? { MACHINE_PATCHES: JSON.stringify(patches) } : {})
   const beganMs = performance.now()
   const readSeconds = () => Math.round((performance.now() - beganMs) / 1_000)
   let [current, deployedAtBlock] = ['', 0n]
   try {
-    for (const step of programme.steps) {
+    for (const step of steps) {
       current = step[0]
       await runStep(world, step)
       deployedAtBlock ||= await world.network.chain.client.getBlockNumber()
       onStep?.(current, readSeconds())
       if (current === until) break
     }
+    if (choice.kinds && until === undefined) requireStruck(world)
     return { seconds: readSeconds(), ...(await measureRun(world, deployedAtBlock)) }
   } catch (cause) {
     await onFailure?.(world, cause)
@@ -83,7 +106,7 @@ export async function runProgramme<W extends World>(programme: Programme<W>, see
     rmSync(folder, { recursive: true, force: true })
     cpSync(world.network.file(''), folder, { recursive: true })
     const where = `Seed ${seed} failed at "${current}". ${folder} has its story.log and its other files. Its troubles:`
-    throw new Error(`${cause}\n${where}\n${describeTroubles(programme.name, size, schedule)}`, { cause })
+    throw new Error(`${cause}\n${where}\n${describeTroubles(programme.name, size, schedule, options)}`, { cause })
   } finally {
     await world.close()
   }

@@ -66,10 +66,16 @@ const CHANCE_OF_KILL = 0.8
 const CHANCE_OF_PAIR = 0.35
 const isHostile = ({ kind }: Trouble) => kind.startsWith('hostile-')
 
+/** What the caller chooses in place of the seed. The seed decides the rest. */
+export interface Choice {
+  kinds?: readonly string[] | undefined
+  year?: number | undefined
+  phase?: number | undefined
+}
+
 interface DrawOptions<Kind extends string> {
-  /** In place of the seed's own. The seed still places each. */
-  wanted: readonly string[] | undefined
-  /** What a seed cannot choose. */
+  choice: Choice
+  /** What neither a seed nor the caller can choose. */
   fixed?: Partial<Record<Kind, Partial<Trouble<Kind>>>>
   /** Asked in both orders. */
   excludes?(one: Trouble<Kind>, other: Trouble<Kind>): boolean
@@ -79,7 +85,7 @@ interface DrawOptions<Kind extends string> {
 export function drawTroubles<Kind extends string>(
   seed: number,
   kinds: readonly Kind[],
-  { wanted, fixed, excludes }: DrawOptions<Kind>,
+  { choice, fixed, excludes }: DrawOptions<Kind>,
 ): Trouble<Kind>[] {
   const troubles: Trouble<Kind>[] = []
   const clashes = (a: Trouble<Kind>, b: Trouble<Kind>) =>
@@ -88,7 +94,7 @@ export function drawTroubles<Kind extends string>(
     excludes?.(a, b) ||
     excludes?.(b, a)
   const drawn = kinds.filter(
-    one => wanted?.includes(one) ?? draw(seed, one) < (one === 'kill' ? CHANCE_OF_KILL : CHANCE),
+    one => choice.kinds?.includes(one) ?? draw(seed, one) < (one === 'kill' ? CHANCE_OF_KILL : CHANCE),
   )
   for (const kind of drawn.toSorted((a, b) => draw(seed, a, 'rank') - draw(seed, b, 'rank'))) {
     const whole = (name: string) => Math.floor(10_000 * draw(seed, kind, name))
@@ -98,7 +104,14 @@ export function drawTroubles<Kind extends string>(
       moment: pick(MOMENTS, whole('moment')),
       phase: whole('phase') % 3,
     }
-    const trouble = { kind, year, moment, phase, target: whole('target'), ...fixed?.[kind] }
+    const trouble = {
+      kind,
+      year: choice.year ?? year,
+      moment,
+      phase: choice.phase ?? phase,
+      target: whole('target'),
+      ...fixed?.[kind],
+    }
     if (!troubles.some(earlier => clashes(earlier, trouble))) troubles.push(trouble)
   }
   return troubles.sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind))

@@ -53,12 +53,13 @@ function listSeasonSteps(year: number, n: number): Step<World>[] {
   return steps.map(([name, run]) => [`${year}: ${name}`, run])
 }
 
-const steps: readonly Step<World>[] = [
+const FIRST_YEAR: readonly Step<World>[] = [
   ['start the network', startNetwork],
   ['design the cover', designCover],
   ...listSeasonSteps(YEARS[0], 0),
-  ['upgrade', upgrade],
-  ...listSeasonSteps(YEARS[1], 1),
+]
+
+const AUDITS: readonly Step<World>[] = [
   ["compare the investors' money", auditCapital],
   ['reconstruct every payout', reconstructPayouts],
   ['compare the bonds', auditBonds],
@@ -72,6 +73,8 @@ export const maize: Programme<World> = {
   smallSize: [3, 50],
   createSchedule,
   open: openMaizeWorld,
-  steps,
+  steps: [...FIRST_YEAR, ['upgrade', upgrade], ...listSeasonSteps(YEARS[1], 1), ...AUDITS],
+  shortSteps: [...FIRST_YEAR, ...AUDITS],
+  lastingKinds: ['veto'],
   oldFaults: OLD_FAULTS,
 }

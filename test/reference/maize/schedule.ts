@@ -11,6 +11,7 @@ import {
 import sheet from '../../../examples/maize/term-sheet.json' with { type: 'json' }
 import {
   type Trouble as AnyTrouble,
+  type Choice,
   COMMON_KINDS,
   drawTroubles,
   has,
@@ -129,15 +130,14 @@ export const findGeneration = (schedule: Schedule, year: number): number =>
 export const isStranded = ({ troubles }: Schedule, year: number): boolean =>
   troubles.some(one => one.kind === 'lost-officer' && one.year === year)
 
-/** @param kinds the troubles to have in place of the seed's own. The seed still places each */
 export function createSchedule(
   seed: number,
   [places = 0, people = 0]: readonly number[],
-  kinds?: readonly string[],
+  choice: Choice = {},
 ): Schedule {
   if (!(places >= 1 && people >= Math.max(places, 20)))
     throw new RangeError('expected districts and at least 20 farmers, such as 30,5000')
-  const troubles = drawTroubles(seed, KINDS, { wanted: kinds, fixed: FIXED, excludes })
+  const troubles = drawTroubles(seed, KINDS, { choice, fixed: FIXED, excludes })
   const districts = inventDistricts(places)
   const endings = troubles.flatMap(({ kind }) => FAULTY_ENDINGS[kind] ?? [])
   const members = inventMembers(seed, districts, people).map((one, n) => ({
