@@ -248,10 +248,13 @@ describe('the services of a mirror', () => {
     const period = await w.finalize(0, 1n)
     await start(w, { maxFeesPerDay: ethers.formatEther(4n * FEE) })
     await alarmWith('mirror-fees-spent', new RegExp(`^evidence ${covers[1]} waits .* get half`))
+    const sentIds = async () => (await w.entries()).map(body => readEntry(body).aepId)
+    await keeper.settled()
+    expect(await sentIds()).to.deep.equal([period, covers[2], covers[3]])
+    // The revision's challenge window is longer than a day, so the budget is new when it is final.
     const revision = await w.finalize(0, 2n)
-    await w.sent(4)
-    const sentIds = (await w.entries()).map(body => readEntry(body).aepId)
-    expect(sentIds).to.deep.equal([period, covers[2], covers[3], revision])
+    await w.sent(6)
+    expect((await sentIds()).slice(3)).to.deep.equal([revision, covers[0], covers[1]])
   })
 
   it("accepts a stranger's old entries, and records them newest first once it has gas to spare", async () => {
