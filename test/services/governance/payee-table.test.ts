@@ -49,7 +49,7 @@ describe('a table of payees', () => {
     'is no amount': `address,amount\n${ana},`,
     'more than 6 decimals': `address,amount\n${ana},0.1234567`,
     'the total differs from the sum of the rows, which is 5 USDC': `address,amount\n${ana},5\nTotal,6`,
-    'Split it into 2 tables of up to 64 rows': `address,amount\n${Array.from({ length: 65 }, (_, n) => `${ana},${n + 1}\n`).join('')}`,
+    'Split it into 2 tables of up to 64 rows': `address,amount\n${Array.from({ length: 65 }, (_, n) => `0x${`${n + 1}`.padStart(40, '0')},1\n`).join('')}`,
     'line 1: this payee is above the header': `Ana,${ana},5\nName,Address,Amount\nOtto,${ben},6`,
     '"Salary" is not read, and could hold the amounts in place of "Amount"': `Address,Salary,Amount\n${ana},1000,700`,
     '"Wallet" is not read, and could hold the accounts in place of "Address"': `Address,Wallet,Amount\n${ana},${ben},5`,
@@ -59,7 +59,8 @@ describe('a table of payees', () => {
     'a comma may have split its amount': `address,amount,note\n${ana},12,50`,
     '"2.500" can be 2500': `address\tamount\n${ana}\t2.500\n${ben}\t800`,
     '"3.500" can be 3500': `address;amount\n${ana};1,500\n${ben};3.500`,
-    'line 3: it repeats the payment of line 2': `address,amount\n${ana},5\n${ana},5.00`,
+    'line 3: it pays the same account as line 2': `address,amount\n${ana},5\n${ana},5.00`,
+    'line 4: it pays the same account as line 2': `address,amount\n${ana},5\n${ben},7\n${ana},6`,
     'line 3: the total differs': `name,address,amount\nAna,${ana},5\nSum,,7\nBen,${ben},6`,
     '"ben.eth" is no account': `address,amount,note\nben.eth,5,total\n${ana},5,`,
     'line 3: "status" says "deceased"': `address,amount,status\n${ana},5,active\n${ben},6,deceased`,
@@ -137,9 +138,4 @@ describe('a table of payees', () => {
 
   it('warns of an address without a checksum', () =>
     expect(read(`address,amount\n${ana},5\n${ben.toLowerCase()},6`).warnings.join()).to.match(/checksum.*: 3$/))
-
-  it('warns of an account that is paid twice', () =>
-    expect(read(`address,amount\n${ana},5\n${ana},6`).warnings).to.deep.equal([
-      'lines 2 and 3 pay the same account, and both are paid',
-    ]))
 })

@@ -150,7 +150,6 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
   const payments: Payment[] = []
   const lines = new Map<string, number>()
   const unchecked: number[] = []
-  const rowsSeen = new Map<string, number>()
   const totals: { row: Row; count: number }[] = []
   let last: Asset | undefined
   readRows(row => {
@@ -165,11 +164,10 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
     const token = chooseToken(options, named, line)
     const assets = readAssets(row, token)
     if (assets <= 0n) throw refuse(line, 'the amount must be more than 0: correct it, or remove the row')
-    const twin = rowsSeen.get(`${to} ${token.address} ${assets}`)
-    if (twin) throw refuse(line, `it repeats the payment of line ${twin}: remove it, or add both up in one row`)
-    rowsSeen.set(`${to} ${token.address} ${assets}`, line)
+    // A second row of an account is often the correction of the first.
     const earlier = lines.get(`${to} ${token.address}`)
-    if (earlier) warn(`lines ${earlier} and ${line} pay the same account, and both are paid`)
+    if (earlier)
+      throw refuse(line, `it pays the same account as line ${earlier}: remove one, or add both up in one row`)
     lines.set(`${to} ${token.address}`, line)
     payments.push({ asset: token.address, to, assets })
     if (cell('account') !== to) unchecked.push(line)
