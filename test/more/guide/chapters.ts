@@ -30,6 +30,12 @@ export function startNetwork(reader: () => Reader): void {
     follow(reader, section)
     if (section.endsWith('#Start the practice world')) it('goes on with a token like USDT', useTetherLike)
   }
+  it('has printed no warning, since a practice network needs none', () =>
+    expect(
+      reader()
+        .read('transcript.txt')
+        .match(/^.*\bwarning\b.*$/gim),
+    ).to.equal(null))
 }
 
 /** Page 3. @param isWhole otherwise it sells 30 of the 200 rows */
