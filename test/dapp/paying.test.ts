@@ -10,7 +10,7 @@ import { listText } from '../support/list-text.ts'
 import { launchChromium } from './support/chromium.ts'
 import { startEns } from './support/ens.ts'
 import { addFingerprintSensor } from './support/passkey.ts'
-import { confirmReview, reviewOf } from './support/review.ts'
+import { confirmReview, readReviews, reviewOf } from './support/review.ts'
 import { answerAsSafe, openSafe, serveFrame } from './support/safe.ts'
 import { phone } from './support/screens.ts'
 import { inspect, type SellingSite, startSellingSite } from './support/selling-site.ts'
@@ -117,10 +117,21 @@ describe('paying on the web pages', () => {
     const member = newAccount()
     const table = toFile('members.csv', `account,sum insured\n${member},80\n`)
     await open(`${url}/#/studio/members/${site.coverId}`)
+    await readReviews(page)
+    await page.locator('input[type=file]').setInputFiles(table)
+    await press(PAY)
+    await reviewOf(page).waitFor()
+    const colleague = page
+
+    await open(`${url}/#/studio/members/${site.coverId}`)
     await page.locator('input[type=file]').setInputFiles(table)
     await press(PAY)
     await says('1 cover is bought')
     await page.context().close()
+
+    await confirmReview(colleague)
+    await colleague.getByText('This was not sent. all these members have got this cover').waitFor()
+    await colleague.context().close()
     await open(`${url}/#/studio/members/${site.coverId}`)
     await page.locator('input[type=file]').setInputFiles(table)
     await says('1 person has this cover already')
@@ -218,15 +229,18 @@ describe('paying on the web pages', () => {
     await says('1 Feb 2018, 03:00 EAT', '.stats')
   })
 
-  it('refuses a wrong checksum and "0,500" at their fields, and offers window.ethereum', async () => {
+  it('refuses a wrong checksum, "0,500" and "6.000" at their fields, and offers window.ethereum', async () => {
     const mistyped = '0x976EA74026E726554dB657fA54763abd0C3a0aa8'
     await open(cover(`amount=100&for=${mistyped}`), { announces: false })
     await press('Continue with Wallet')
     await says('its checksum is wrong')
     await page.locator('[name=holder]').fill('')
-    await sumField().fill('0,500')
-    await press('Continue with Wallet')
-    await says('This cannot be read as an amount')
+    for (const sum of ['0,500', '6.000']) {
+      await sumField().fill('1')
+      await sumField().fill(sum)
+      await press('Continue with Wallet')
+      await says('This cannot be read as an amount')
+    }
     expect(wallet.asked).to.deep.equal([])
     await sumField().fill('20')
     await press('Continue with Wallet')

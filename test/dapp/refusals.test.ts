@@ -176,7 +176,7 @@ describe('the reasons of refusals, and the ways to vote without a wallet in the 
     await reviewOf(page).waitFor()
     await site.rpc.request('anvil_dealERC20', account, site.token, `0x${(40n * USD).toString(16)}`)
     await confirmReview(page)
-    await alerts('It has 40 nxUSD, and needs 100 nxUSD.')
+    await alerts('This was not sent. This account has only 40 nxUSD.')
     await site.mint(account, 60n)
 
     async function emptyAccountFirst(route: Route): Promise<void> {

@@ -12,6 +12,7 @@ import { openSeller, type Seller } from '../services/payments/premiums/seller.ts
 import { rainHistory } from '../support/rain-history.ts'
 import { readerOf } from './support/keyboard.ts'
 import { builtPages } from './support/recorded-run.ts'
+import { confirmReview, readReviews, reviewOf } from './support/review.ts'
 import { phone } from './support/screens.ts'
 import { inspect } from './support/selling-site.ts'
 import { sharedBrowser } from './support/session.ts'
@@ -94,6 +95,16 @@ describe("the checks of a sale on the household's page", () => {
     expect(await market.insured(buyer.address, coverId)).to.equal(80n * USD)
   })
 
+  it('let her buy a plan beyond the bonds once she has ticked its box', async () => {
+    const coverId = market.cover('plan')
+    await open(`cover/${coverId}?amount=80&for=${buyer.address}`)
+    await pay()
+    await page.getByLabel('Go on, although the operators’ bonds cover less').check()
+    await pay()
+    await page.locator('.sending .done').waitFor()
+    expect(await market.insured(buyer.address, coverId)).to.equal(80n * USD)
+  })
+
   it('let a seller publish an unmeasured cover in the studio only once she has ticked its box', async () => {
     await open('studio/cover')
     const buffer = Buffer.from(rainHistory(2010, 2017).csv)
@@ -117,17 +128,31 @@ describe("the checks of a sale on the household's page", () => {
     expect(await page.locator('main').textContent()).not.to.match(/on sale/i)
   })
 
-  it('run again before the wallet opens', async () => {
+  it('run again after the review', async () => {
     await open(`cover/${market.cover('instant')}?amount=80`)
     await says('no-waiting-period')
-    await market.cap('instant', 1)
+    await readReviews(page)
     await pay()
+    await reviewOf(page).waitFor()
+    const before = await market.insured(buyer.address, market.cover('instant'))
+    await market.cap('instant', 1)
+    await confirmReview(page)
     await says('feed-capped')
+    expect(await market.insured(buyer.address, market.cover('instant'))).to.equal(before)
   })
 
-  it('are shown to a cooperative before it opens its table', async () => {
-    await open(`studio/members/${market.cover('unread')}`)
+  it('are shown to a cooperative before it opens its table, and stop it until it has ticked the box', async () => {
+    const [coverId, member] = [market.cover('unread'), getAddress(`0x${'ab'.repeat(20)}`)]
+    await open(`studio/members/${coverId}`)
     await says('not-measured')
+    const buffer = Buffer.from(`account,sum insured\n${member},80\n`)
+    await page.locator('input[type=file]').setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer })
+    await pay()
+    await page.getByLabel('Go on, although the cover may never pay').check()
+    expect(await market.insured(member, coverId)).to.equal(0n)
+    await pay()
+    await page.getByText('1 cover is bought').waitFor()
+    expect(await market.insured(member, coverId)).to.equal(80n * USD)
   })
 
   it('let her buy a sound cover by mobile money', async () => {

@@ -480,6 +480,11 @@ describe('the studio, on a network of nexus deploy', function () {
   it('a donor writes a flood plan, funds it and names its payees', async () => {
     const donor = await visit('donor', '#/studio/plan')
     const { page, press, write, reads, chooseFile } = donor
+    async function buyBeyondBonds() {
+      await press('send.with')
+      await page.getByLabel('Go on, although the operators’ bonds cover less').check()
+      await press('send.with')
+    }
     await write('map.latitude', '28.4')
     await write('map.longitude', '81.2')
     await press('plan.find')
@@ -501,7 +506,7 @@ describe('the studio, on a network of nexus deploy', function () {
     await press(`#/studio/members/${offers[1]?.coverId}`)
     await write('members.each', '800')
     await chooseFile('members.file', 'people.csv', `account\n${members.map(({ address }) => address).join('\n')}\n`)
-    await press('send.with')
+    await buyBeyondBonds()
     await reads('3 covers are bought')
     writeFileSync(network.at('helpers.csv'), `account,weight\n${person('helper').address},1\n`)
     await network.run('distribution create --input helpers.csv --claims-end 2030-01-01T00:00:00Z --out helpers.json')
@@ -509,7 +514,7 @@ describe('the studio, on a network of nexus deploy', function () {
     await press(`#/studio/members/${offers[0]?.coverId}`)
     await write('members.each', '600')
     await chooseFile('members.file', 'helpers.json', readFileSync(network.at('helpers.json'), 'utf8'))
-    await press('send.with')
+    await buyBeyondBonds()
     await reads('1 cover is bought')
     const funded = await readPool(planId)
     expect([funded.capitalAssets, ...funded.offers.map(offer => offer.sumInsuredAssets)]).to.deep.equal([

@@ -8,6 +8,7 @@ import { transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { ArbiterShortage } from '../pools/arbiter-shortage.tsx'
 import { BeyondBonds } from '../pools/beyond-bonds.tsx'
+import { useOverrides } from '../pools/overrides.tsx'
 import { detailAssets, usePrepare } from '../pools/prepare.ts'
 import { SellerBond } from '../pools/seller-bond.tsx'
 import { usePoolsWords } from '../pools/words.ts'
@@ -47,6 +48,7 @@ export function BuyWithTokens({ cover, proposed, allowUnmeasured, changed }: Buy
   const [text, setText] = useState(proposed.amount)
   const [holder, setHolder] = useState(proposed.holder)
   const prepare = usePrepare()
+  const { overrides, offerBox, boxes } = useOverrides()
   const { coverId, pool, capacityAssets, premiumPpm, cancelFeeBps, cancellationEndsAt, subsidy } = cover
   const { asset, manager, isManagerSeller } = pool
   const { address, abi } = coverPoolsOf(suite.manifest)
@@ -66,7 +68,7 @@ export function BuyWithTokens({ cover, proposed, allowUnmeasured, changed }: Buy
     if (holder && !other) throw new Impossible(say('buy.no-account'))
     if (sponsored && subsidy?.seller && !isAddressEqual(account, subsidy.seller)) throw new Impossible(sponsored)
     const { preparePurchase } = await import('@nexus/lib/purchase')
-    const purchase = { coverId, sumInsuredAssets: insured, holder: other ?? account, allowUnmeasured }
+    const purchase = { coverId, sumInsuredAssets: insured, holder: other ?? account, allowUnmeasured, ...overrides }
     const notManager = () => say('buy.manager', { manager })
     const soldOut = () => say('buy.left', { left: exact(capacityAssets) })
     return prepare(() => preparePurchase(suite.base, { manifest: suite.manifest, account, ...purchase }), {
@@ -81,17 +83,20 @@ export function BuyWithTokens({ cover, proposed, allowUnmeasured, changed }: Buy
       'measurement-unchecked': () => say('sale.measurement-unchecked'),
       'feed-capped': () => say('sale.feed-capped'),
       'never-pays': () => say('sale.never-pays'),
+      'pays-token': () => say('buy.token-account'),
       'bad-address': () => say('buy.no-account'),
       'insufficient-balance': ({ balanceAssets, neededAssets }) =>
         money.say('buy.too-little', {
           balance: exact(detailAssets(balanceAssets)),
           price: exact(detailAssets(neededAssets)),
         }),
-      'plans-exceed-bonds': ({ openAssets, bondAssets }) =>
-        say('plan.bonds', {
-          most: amount(detailAssets(openAssets) + insured),
-          bonds: amount(detailAssets(bondAssets)),
-        }),
+      'plans-exceed-bonds': details => {
+        offerBox(details)
+        return say('plan.bonds', {
+          most: amount(detailAssets(details['openAssets']) + insured),
+          bonds: amount(detailAssets(details['bondAssets'])),
+        })
+      },
     })
   }
 
@@ -155,6 +160,7 @@ export function BuyWithTokens({ cover, proposed, allowUnmeasured, changed }: Buy
           <SellerBond coverId={coverId} />
           <ArbiterShortage />
           <BeyondBonds />
+          {boxes}
         </div>
       </Sending>
     </>

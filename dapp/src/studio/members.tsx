@@ -12,6 +12,7 @@ import { Listing, SearchField } from '../lists/listing.tsx'
 import { useListing, useSearch } from '../lists/use-listing.ts'
 import { BackingNote } from '../pools/backing.tsx'
 import { Findings, useFindings } from '../pools/findings.tsx'
+import { useOverrides } from '../pools/overrides.tsx'
 import { readOffer } from '../pools/read.ts'
 import { coverTitle } from '../pools/titles.ts'
 import { UnknownToken } from '../pools/unknown-token.tsx'
@@ -26,12 +27,11 @@ import { Table } from '../ui/table.tsx'
 import { Who } from '../ui/who.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
 import { Sending } from '../wallet/sending.tsx'
-import { asDecoded } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { compute } from './compute.ts'
 import type { MembersTable, Order } from './engine/members.ts'
 import { isPlan } from './offers.ts'
-import { explained } from './parts/explained.ts'
+import { planExplained } from './parts/explained.ts'
 import { FileField, type OpenedFile } from './parts/fields.tsx'
 import { useTask } from './parts/task.tsx'
 import { PhonesCard } from './phones.tsx'
@@ -241,13 +241,16 @@ function Purchase({ offer, order, changed }: { offer: OfferDescription; order: O
   const { coverId, pool, subsidy } = offer
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   const premium = sum(order.sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
-  const beyondBonds = isPlan(offer) && pool.maxBondPercent === null
+  const { overrides, offerBox, boxes } = useOverrides()
   return (
     <Sending
       name={`studio members ${coverId} ${order.id}`}
       only="wallets"
-      plan={async account =>
-        asDecoded((await explained(compute('prepareOrder', config, order, { account, coverId, beyondBonds }))).calls)
+      plan={account =>
+        planExplained(
+          () => compute('prepareOrder', config, order, { account, coverId, ...overrides }),
+          ({ details }) => void offerBox(details),
+        )
       }
       changed={changed}
       result={logs =>
@@ -270,7 +273,8 @@ function Purchase({ offer, order, changed }: { offer: OfferDescription; order: O
       )}
       {order.transactions > 1 && <p>{say('members.transactions', { count: order.transactions })}</p>}
       <BackingNote pool={pool} offers={[offer]} />
-      {beyondBonds && <p role="note">{say('plan.trial')}</p>}
+      {isPlan(offer) && pool.maxBondPercent === null && <p role="note">{say('plan.trial')}</p>}
+      {boxes}
       {'members' in order && (
         <details onToggle={({ currentTarget }) => setListed(currentTarget.open)}>
           <summary>{say('members.show')}</summary>

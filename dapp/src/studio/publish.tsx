@@ -15,13 +15,12 @@ import { RiskBox } from '../ui/risk-box.tsx'
 import { type ProgressStep, Steps } from '../ui/steps.tsx'
 import { Who } from '../ui/who.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
-import { asDecoded } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { compute } from './compute.ts'
 import type { CheckedPool } from './engine/publishing.ts'
 import { coverUrl } from './offers.ts'
-import { explained } from './parts/explained.ts'
+import { planExplained } from './parts/explained.ts'
 import { Notes } from './parts/task.tsx'
 import { rememberPool } from './saved.ts'
 import { useStudioWords } from './words.ts'
@@ -36,15 +35,18 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
   useEffect(() => start.current?.focus(), [])
   const isPlan = checked.budgets.length > 0
   const hasOneCover = !isPlan && checked.documents.length === 1
-  async function plan(account: Address) {
-    const { calls, poolId } = await explained(compute('preparePool', config, checked, account, allowUnmeasured), {
-      'too-late': say('failure.too-late'),
-    })
+  async function prepare(account: Address) {
+    const { calls, poolId } = await compute('preparePool', config, checked, account, allowUnmeasured)
     rememberPool(poolId, checked.budgets)
-    if (calls.length > 0) return asDecoded(calls)
+    if (calls.length > 0) return { calls }
     setOpenPoolId(poolId)
     throw new Impossible(say('publish.done'))
   }
+  const plan = (account: Address) =>
+    planExplained(
+      () => prepare(account),
+      ({ code }) => (code === 'too-late' ? say('failure.too-late') : undefined),
+    )
   const change = (
     <button type="button" onClick={back}>
       {say('publish.change')}

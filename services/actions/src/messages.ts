@@ -14,6 +14,8 @@ export const say = defineMessages('common', {
   named: '“{name}”',
   approve: 'Allow {spender} to take {amount}.',
   lacksMoney: 'This needs {amount}, and the account has {balance}.',
+  paysToken:
+    '{account} is the contract of a token, and no person’s account. Money that is paid to it is lost. Give the payee’s own account.',
   publishReason: 'Publish your reason. It stays public for ever.',
   overlongRound:
     'This round gives its teller {post} and its guard {window}, so money in it could be locked that long. Choose a round that gives each at most {days} days.',

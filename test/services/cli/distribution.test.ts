@@ -56,6 +56,11 @@ describe('nexus distribution (long)', () => {
       ...world.on,
     )
     expect([past.status, past.error().code]).to.deep.equal([2, 'ended'])
+    await writeFile(world.file('slip.csv'), `account,weight\n${accountOf(0)},1\n${asset},1\n`)
+    const slip = ['--input', world.file('slip.csv'), '--claims-end', end, '--out', world.file('slip.json')]
+    expect((await world.nexus(stranger, 'distribution', 'create', ...slip, ...world.on)).error().code).to.equal(
+      'pays-token',
+    )
     const early = await world.nexus(stranger, 'distribution', 'claim', '--list', list, ...world.on, '--dry-run')
     expect([early.status, early.error().code]).to.deep.equal([2, 'nothing-paid'])
   })

@@ -14,6 +14,7 @@ import {
   prepareClaimShare,
   prepareContribute,
   registerDonor,
+  sendPrepared,
 } from '@nexus/lib/actions'
 import { isRevert, openRound, prepareWriteAction } from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
@@ -209,6 +210,14 @@ describe('the SDK for funding rounds and distributions', () => {
     const { changes } = await contribute(as(ana), { ...inRound(), donations: [gift(1, 0n)] })
     expect(changes).to.deep.equal([{ token: 0, due: 0n, back: 9n * UNIT }])
     expect((await world.balance(ana.address)) - before).to.equal(4n * UNIT)
+  })
+
+  it('checks a prepared donation again before it sends anything', async () => {
+    const balance = await world.balance(ana.address)
+    const { calls } = await prepareContribute(as(ana), { ...inRound(), donations: [{ projectId: 1, assets: balance }] })
+    await contribute(as(ana), { ...inRound(), donations: [gift(0, 10n)] })
+    expect(await codeOf(sendPrepared(as(ana), { manifest: world.manifest, calls }))).to.equal('too-little')
+    await contribute(as(ana), { ...inRound(), donations: [gift(0, 9n)] })
   })
 
   it('prepares an approval for a wallet that has no local key', async () => {

@@ -81,13 +81,15 @@ export function createEngine() {
     readOrder,
     prepareOrder,
     async prepareCapital(site: Site, deposit: { account: Address; poolId: Hex; assets: bigint }) {
-      return (await prepareDeposit(clientFor(site), { ...deposit, manifest: site.manifest })).calls
+      const { calls } = await prepareDeposit(clientFor(site), { ...deposit, manifest: site.manifest })
+      return { calls }
     },
     async prepareSubsidy(
       site: Site,
       funding: { account: Address; coverId: Hex; assets: bigint; seller: Address | undefined },
     ) {
-      return (await prepareFundSubsidy(clientFor(site), { ...funding, manifest: site.manifest })).calls
+      const { calls } = await prepareFundSubsidy(clientFor(site), { ...funding, manifest: site.manifest })
+      return { calls }
     },
     listPackTemplates,
   }

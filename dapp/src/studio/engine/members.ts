@@ -2,6 +2,7 @@ import type { Unit } from '@nexus/actions/asset'
 import { MAX_MEMBERS, type Member } from '@nexus/cover/onchain/pools/buy'
 import { compareWithHoldings } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
+import type { Overrides } from '@nexus/cover/sale/findings'
 import { readList } from '@nexus/cover/terms/distribution/list'
 import { inputError } from '@nexus/kit/errors'
 import type { ListAnswers } from '@nexus/kit/tables/answers'
@@ -85,7 +86,7 @@ export async function readOrder(site: Site, file: MembersFile): Promise<MembersT
 export async function prepareOrder(
   site: Site,
   order: Order,
-  purchase: { account: Address; coverId: Hex; beyondBonds: boolean },
+  purchase: { account: Address; coverId: Hex } & Pick<Overrides, 'allowUnmeasured' | 'beyondBonds'>,
 ) {
   const parameters = { ...purchase, manifest: site.manifest }
   const shownAssets = order.sums.reduce((total, sum) => total + sum)

@@ -8,8 +8,9 @@ async function run({ id, name, args }: Job): Promise<Reply> {
     return { id, result: await Reflect.apply(engine[name], engine, args) }
   } catch (error) {
     const { code = 'bug', message = `${error}`, details } = Object(error)
-    const { sheets, columns, problem } = Object(details) // the choices of a list's refusal
-    return { id, error: { code: `${code}`, message, details: { sheets, columns, problem } } }
+    // These name the choices of a list's refusal, and the box that lifts a purchase's.
+    const { sheets, columns, problem, override } = Object(details)
+    return { id, error: { code: `${code}`, message, details: { sheets, columns, problem, override } } }
   }
 }
 

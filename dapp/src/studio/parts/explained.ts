@@ -1,8 +1,16 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { NexusError } from '@nexus/kit/errors'
+import { planCheckedCalls } from '../../wallet/checked-calls.ts'
 import { Impossible } from '../../wallet/sending.tsx'
 
-/** Shows the SDK's own reason for a refusal: the studio's users can act on it. `texts` replace it, by error code. */
-export const explained = <T>(preparing: Promise<T>, texts: Record<string, string> = {}): Promise<T> =>
-  preparing.catch(error => {
-    throw error instanceof NexusError ? new Impossible(texts[error.code] ?? error.message) : error
+/**
+ * Plans a form of the studio, and shows the SDK's own reason for a refusal: the studio's users can act on it.
+ * @param explain may return a text in place of that reason
+ */
+export const planExplained = (
+  plan: () => Promise<{ calls: readonly PlannedCall[] }>,
+  explain?: (error: NexusError) => string | undefined,
+) =>
+  planCheckedCalls(plan, error => {
+    throw error instanceof NexusError ? new Impossible(explain?.(error) ?? error.message) : error
   })

@@ -10,10 +10,9 @@ import { useSuite } from '../../chain/suite.tsx'
 import { AddressField, addressIn } from '../../ui/address.tsx'
 import { AmountField, assetsIn } from '../../ui/amount.tsx'
 import { Action } from '../../wallet/action.tsx'
-import { asDecoded } from '../../wallet/worded-call.ts'
 import * as formats from '../../words/formats.ts'
 import { compute } from '../compute.ts'
-import { explained } from '../parts/explained.ts'
+import { planExplained } from '../parts/explained.ts'
 import { savedBudgets } from '../saved.ts'
 import { useStudioWords } from '../words.ts'
 
@@ -41,7 +40,7 @@ export function AddCapital({ pool, changed }: { pool: PoolDescription; changed()
       isMain
       text={say('capital.text')}
       name={`studio capital ${poolId}`}
-      plan={account => explained(compute('prepareCapital', config, { account, poolId, assets })).then(asDecoded)}
+      plan={account => planExplained(() => compute('prepareCapital', config, { account, poolId, assets }))}
       result={usePaidIn(pool)}
       changed={changed}
     >
@@ -69,7 +68,7 @@ export function FundSubsidy({
       name={`studio subsidy ${coverId}`}
       plan={(account, typed) => {
         const seller = addressIn(typed('seller')) ?? undefined
-        return explained(compute('prepareSubsidy', config, { account, coverId, assets, seller })).then(asDecoded)
+        return planExplained(() => compute('prepareSubsidy', config, { account, coverId, assets, seller }))
       }}
       result={usePaidIn(pool)}
       changed={changed}

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { amountText, parseAmount } from '@nexus/actions/asset'
 import { planChecked } from '@nexus/actions/check-again'
+import { requireNoToken } from '@nexus/actions/payee'
 import { checkSale } from '@nexus/cover/sale/check-sale'
 import { findingSummary, findRefusal, RULES, requireNoRefusal } from '@nexus/cover/sale/findings'
 import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
@@ -52,6 +53,7 @@ export async function planPurchase(
   const { cover, reason, model, seen } = wish
   const holder = parseAddress(wish.holder)
   const { offer, asset, words } = await insuredBy(deps.network, cover)
+  requireNoToken([holder], [asset.address, ...Object.values(deps.network.manifest.assets)])
   const coverAssets = parseAmount(wish.amount, asset)
   const log = episodesOf(file)
   const request = { agent: mandate.agent.name, cover, holder, coverAssets: `${coverAssets}` }

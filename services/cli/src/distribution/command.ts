@@ -3,6 +3,7 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { planParsed } from '@nexus/actions/action'
 import { amountText, assetAt } from '@nexus/actions/asset'
+import { requireNoToken } from '@nexus/actions/payee'
 import { batchesOf } from '@nexus/cover/onchain/distribution/calls'
 import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { planRest } from '@nexus/cover/onchain/distribution/claims'
@@ -84,6 +85,10 @@ const create = action({
     }
     const { entries, totalWeight, fiat, warnings } = await readTableFile(input, choice, options.public === true)
     warnings.forEach(printWarning)
+    requireNoToken(
+      Iterator.from(entries).map(({ account }) => account),
+      [asset],
+    )
     const made = createList(asset, claimsEndAt, entries)
     const at = options.rpc ? await locate(await openNetwork(options), made.terms) : null
     await writeLines(out, listLines({ ...made, fiat }))

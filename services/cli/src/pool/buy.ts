@@ -145,7 +145,7 @@ function describeStanding(standing: MembersStanding, members: readonly Member[],
     ...(holders.length > 0 ? [`Members ${held}. They get only what they lack`] : []),
     ...warn('these members hold more than the table says, and only they can cancel it', standing.overInsured),
     ...warn(
-      'you have insured these accounts, which the table lacks. They keep their cover',
+      'you have insured these accounts, which the table lacks. They keep their cover. If one is the former account of a member, put it into the column "earlier accounts", or she is insured twice',
       standing.unlisted.filter(one => !earlier.has(one)),
     ),
     ...warn(

@@ -28,7 +28,7 @@ export function checkDonations(round: Pick<RoundTokens, 'tokens'>, donations: re
   return donations.map(({ projectId, token = 0, assets }) => {
     const invalid = (problem: string) => inputError('bad-gift', problem, { projectId })
     if (!Number.isInteger(projectId) || projectId < 0 || projectId > MAX_PROJECT_ID)
-      throw invalid(`invalid project ${projectId}: expected its number, starting at 0`)
+      throw invalid(`invalid projectId ${projectId}: expected the project's number, starting at 0`)
     getToken(round, token)
     if (typeof assets !== 'bigint' || assets < 0n || assets > MAX_GIFT)
       throw invalid(`invalid donation to project ${projectId}: expected a bigint from 0 to ${MAX_GIFT} base units`)

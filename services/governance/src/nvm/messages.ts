@@ -47,8 +47,6 @@ export const say = defineMessages('nvm', {
   payAgain: 'Pay it again',
   repeatsOpen: 'Payments that are also in {earlier}, which is still open: {count}. If both pass, they are made twice.',
   repeatsPaid: 'Payments that {earlier} has made already: {count}. This would make them again.',
-  paysToken:
-    '{account} is the contract of a token, and no person’s account. Money that is paid to it is lost. Give the payee’s own account.',
   paysItself: '{account} is the treasury that pays. Give the payee’s own account.',
   badDiscussion: 'The link to the discussion must begin with https:// and have no spaces.',
   openCall: 'Propose decision {decision} for seat {seat}: {act}.',

@@ -1,6 +1,7 @@
 /** Compares the payments of a decision or a proposal with the other votes of its treasury. The rule is in `@nexus/actions/twins`. */
 import { requireCaughtUp } from '@nexus/actions/caught-up'
 import { refusal } from '@nexus/actions/message'
+import { requireNoToken } from '@nexus/actions/payee'
 import { RiskRefusal, riskField } from '@nexus/actions/risk'
 import { areCloseInTime, countRepeated, isHeldBy, listPayees, namePayments } from '@nexus/actions/twins'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
@@ -87,12 +88,13 @@ export async function readLateWarnings(openTreasury: () => Promise<Treasury>, id
 
 /** People paste a token's or the treasury's address in place of the payee's. @throws Refusal `pays-token` */
 function requireNoTokenPayee({ manifest }: GovernedNetwork, calls: readonly Call[]): void {
-  for (const call of calls)
-    for (const account of listPayees([call]))
-      if (isAddressEqual(call.to, account) && functionCalled(railTreasuryAbi, call.data))
-        throw refusal('pays-token', say('paysItself', { account: { account } }), { account, isPayer: true })
-      else if ([call.to, ...Object.values(manifest.assets)].some(token => isAddressEqual(token, account)))
-        throw refusal('pays-token', say('paysToken', { account: { account } }), { account })
+  for (const call of calls) {
+    const payees = listPayees([call])
+    const account = payees.find(payee => isAddressEqual(call.to, payee))
+    if (account && functionCalled(railTreasuryAbi, call.data))
+      throw refusal('pays-token', say('paysItself', { account: { account } }), { account, isPayer: true })
+    requireNoToken(payees, [call.to, ...Object.values(manifest.assets)])
+  }
 }
 
 export interface Proposer {

@@ -36,6 +36,7 @@ export type BuyCoverErrorCode =
   | GetCoverErrorCode
   | 'bad-amount'
   | 'insufficient-balance'
+  | 'pays-token'
   | 'plans-exceed-bonds'
   | 'not-measured'
   | 'measurement-unchecked'

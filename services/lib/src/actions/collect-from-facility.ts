@@ -23,7 +23,7 @@ type FacilityCollection = Collected & {
 
 export type PrepareCollectFromFacilityReturnType = FacilityCollection & Prepared
 export type CollectFromFacilityReturnType = FacilityCollection & { transactions: SentCall[] }
-export type CollectFromFacilityErrorCode = SendErrorCode | GetFacilityErrorCode
+export type CollectFromFacilityErrorCode = SendErrorCode | GetFacilityErrorCode | 'pays-token'
 
 /**
  * Pays an investor what has returned to a facility, and to the later ones that the capital has rolled into. It is safe to repeat.

@@ -1,4 +1,5 @@
-import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
+import { planChecked } from '@nexus/actions/check-again'
+import { type Sender, type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import { type Contribution, type ContributionRequest, planContribution } from '@nexus/funding/chain/contribution'
 import { requireBalances } from '@nexus/funding/chain/payment'
 import { readRoundTokens } from '@nexus/funding/chain/tokens'
@@ -43,6 +44,10 @@ export async function prepareContribute(
   parameters: PrepareContributeParameters,
 ): Promise<PrepareContributeReturnType> {
   const sender = await connectSender(client, parameters)
+  return planChecked(() => planAndSimulate(sender, parameters))
+}
+
+async function planAndSimulate(sender: Sender, parameters: PrepareContributeParameters): Promise<Contribution> {
   const { network, account } = sender
   const round = await readRoundTokens(network, parameters.round)
   const contribution = await planContribution(network, round, account, parameters)

@@ -1,3 +1,4 @@
+import { planChecked } from '@nexus/actions/check-again'
 import type { SentCall } from '@nexus/actions/send-calls'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
 import { type PlannedFunding, planFunding } from '@nexus/cover/onchain/pools/subsidy'
@@ -56,5 +57,5 @@ export async function prepareFundSubsidy(
   const seller = parameters.seller === undefined ? undefined : parseRecipient(parameters.seller, 'seller')
   const sender = await connectSender(client, parameters)
   const coverId = await resolveCoverId(sender.network, parameters)
-  return { coverId, assets, ...(await planFunding(sender, { coverId, assets, seller })) }
+  return { coverId, assets, ...(await planChecked(() => planFunding(sender, { coverId, assets, seller }))) }
 }

@@ -58,6 +58,7 @@ export type OpenPoolErrorCode =
   | SendErrorCode
   | 'no-cover-pools'
   | 'bad-pool'
+  | 'pays-token'
   | 'bad-document'
   | 'bad-wording'
   | 'bad-time'

@@ -1,3 +1,4 @@
+import { planChecked } from '@nexus/actions/check-again'
 import type { SentCall } from '@nexus/actions/send-calls'
 import { prepareOpening, requireOpenable } from '@nexus/funding/actions/powers'
 import { type RoundTermsDocument, resolveRoundTerms } from '@nexus/funding/chain/terms-document'
@@ -36,9 +37,11 @@ export type OpenRoundErrorCode =
  */
 export async function prepareOpenRound(client: Client, parameters: OpenRoundParameters): Promise<Prepared> {
   const { network, account } = await connectSender(client, parameters)
-  const terms = await resolveRoundTerms(network, 'terms', parameters.terms)
-  await requireResults(network, terms)
-  return prepareOpening({ chain: network, account: account.address }, terms)
+  return planChecked(async () => {
+    const terms = await resolveRoundTerms(network, 'terms', parameters.terms)
+    await requireResults(network, terms)
+    return prepareOpening({ chain: network, account: account.address }, terms)
+  })
 }
 
 /**

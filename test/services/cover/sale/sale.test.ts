@@ -148,6 +148,14 @@ describe('opening pools and selling covers (long)', () => {
       }
     })
 
+    it("refuses a token's own address as the holder", async () => {
+      const [coverId, holder] = [market.cover('sound'), Object.values(world.manifest.assets)[0]]
+      for (const { name, act } of saleFaces(world, assistant)) {
+        expect(await act({ coverId, holder }).catch(refusalMessage), name).to.include('is the contract of a token')
+        expect(await market.insured(holder, coverId), name).to.equal(0n)
+      }
+    })
+
     it("refuses an agent's owner too, unless she accepts the risk", async () => {
       const [cover, holder] = [market.cover('unread'), holderFor('MCP')]
       const { draft, because } = await assistant.ask('buy_cover', {

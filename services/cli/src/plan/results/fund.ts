@@ -1,4 +1,5 @@
 import { amountText } from '@nexus/actions/asset'
+import { planChecked } from '@nexus/actions/check-again'
 import { type Funding, planFunding } from '@nexus/cover/plan/results/fund'
 import { type ResultsPlan, readResultsPlan } from '@nexus/cover/plan/results/read'
 import { resultsPlanText, windowText } from '@nexus/cover/plan/results/words'
@@ -26,7 +27,9 @@ export const fund = transaction({
     if (!isForResults(written))
       throw inputError('usage', `${file} has no "kind": "results". For an early-action plan, use nexus plan pool`)
     const plan = readResultsPlan(written, file)
-    const funding = await withMeasurementHints(() => planFunding(deps, plan, loadCatalogue(), overrides))
+    const funding = await planChecked(() =>
+      withMeasurementHints(() => planFunding(deps, plan, loadCatalogue(), overrides)),
+    )
     const { calls, poolId, step, assets, missed, sites, measurements, findings } = funding
     const next = nextStep(file, plan, funding)
     const table = rows(titleOf(funding), [

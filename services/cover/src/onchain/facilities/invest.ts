@@ -1,6 +1,7 @@
 /** What an investor does: deposit, give or withdraw a standing order, roll, and collect. */
 
 import { type Asset, amountText } from '@nexus/actions/asset'
+import { requireNoToken } from '@nexus/actions/payee'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
@@ -135,6 +136,8 @@ export async function planFacilityCollection(
 ): Planned<{ asset: Asset; assets: bigint; warnings: string[] }> {
   const { network } = sender
   const seasons = await readSeasons(network, facility, owner)
+  const { asset } = seasons[0].facility
+  requireNoToken([to], [asset.address, ...Object.values(network.manifest.assets)])
   const calls: PlannedCall[] = []
   let assets = 0n
   for (const season of seasons)
@@ -146,7 +149,6 @@ export async function planFacilityCollection(
       calls.push(call)
       assets += collectableAssets
     }
-  const { asset } = seasons[0].facility
   const waiting = seasons.reduce((sum, season) => sum + countWaiting(season), 0n)
   const warning = `${amountText(waiting, asset)} of this wait for your standing order. Once collected, they do not roll. The order stays for what returns later.`
   return { calls, asset, assets, warnings: waiting > 0n ? [warning] : [] }

@@ -1,5 +1,6 @@
 import type { Asset } from '@nexus/actions/asset'
 import { requireCaughtUp } from '@nexus/actions/caught-up'
+import { requireNoToken } from '@nexus/actions/payee'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
@@ -57,7 +58,7 @@ export interface PlannedPurchase extends Price, OfferCheck {
 
 /**
  * There are no calls for a list of households, or a group with a shared limit, that holds its sum already.
- * @throws NexusError `bad-amount`, `shared-limit`, `no-such-pool`, `no-such-cover`, `insufficient-balance`, `would-revert`, a finding's code; for a
+ * @throws NexusError `bad-amount`, `pays-token`, `shared-limit`, `no-such-pool`, `no-such-cover`, `insufficient-balance`, `would-revert`, a finding's code; for a
  * list also `no-distributions`, `other-asset`, `claims-end-early`, `pending-transaction`
  */
 export async function planPurchase(sender: Sender, purchase: Purchase): Promise<PlannedPurchase> {
@@ -68,6 +69,7 @@ export async function planPurchase(sender: Sender, purchase: Purchase): Promise<
   const { offer } = await coverAt(network, coverId)
   const { holder, calls } =
     typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
+  requireNoToken([holder], [asset.address, ...Object.values(network.manifest.assets)])
   const wanted = { holder, sumInsuredAssets: purchase.sumInsuredAssets }
   const isShared = await requireSharedPurchase(network, coverId, [wanted])
   const isDifference = isShared || (typeof insured !== 'string' && !purchase.again)
@@ -130,6 +132,10 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
   requireMembers(members)
   const asset = await assetOfPool(network, poolIdOf(coverId))
   const { offer } = await coverAt(network, coverId)
+  requireNoToken(
+    members.map(({ holder }) => holder),
+    [asset.address, ...Object.values(network.manifest.assets)],
+  )
   if ((await readPoolsVersion(network)) === 1)
     throw inputError(
       'not-supported',

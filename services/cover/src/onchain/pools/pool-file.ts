@@ -1,6 +1,7 @@
 /** The pool file of docs/reference/cover-files.md. */
 
 import { type Asset, findAsset } from '@nexus/actions/asset'
+import { requireNoToken } from '@nexus/actions/payee'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
@@ -252,6 +253,7 @@ async function resolveShares(network: Readable, written: WrittenPool['shares']):
   const shares: PremiumShare[] = []
   for (const [index, { kind, account, percent: bps }] of written.entries()) {
     if (account !== 'committee') {
+      requireNoToken([account], Object.values(network.manifest.assets))
       if (account.toLowerCase() === network.manifest.feedFees?.toLowerCase() && !(await findPremiumFees(network)))
         throw inputError(
           'bad-pool',
