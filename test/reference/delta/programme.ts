@@ -3,7 +3,7 @@ import { auditAlarms } from '../engine/alarms.ts'
 import type { Programme, Step } from '../engine/run.ts'
 import { meetHostileSeat } from '../engine/seats.ts'
 import { passTime } from '../engine/time.ts'
-import { YEARS } from '../engine/troubles.ts'
+import { has, YEARS } from '../engine/troubles.ts'
 import { auditGrantsAndBonds, auditPhones, auditReport, auditTreasuries } from './audit.ts'
 import { auditComplaint, hearComplaint } from './complaint.ts'
 import { breakGauges, repairGauges } from './gauges.ts'
@@ -11,7 +11,7 @@ import { meetMembers, voteAfterSales } from './members.ts'
 import { OLD_FAULTS } from './old-faults.ts'
 import { closeSeason, giveNotice, payForFlood } from './payouts.ts'
 import { castBallots, finishDyke, payProjects, reviewProjects } from './round.ts'
-import { createSchedule, KINDS } from './schedule.ts'
+import { createSchedule, KINDS, OF_FIRST_YEAR } from './schedule.ts'
 import { openPools, openSale, sellCovers } from './season.ts'
 import { deployNetwork, openRails, writeFiles } from './set-up.ts'
 import { auditWarnings, warnOfFlood } from './warning.ts'
@@ -40,11 +40,13 @@ const SEASON: Record<string, (world: City, year: number) => unknown> = {
 const listSeasonSteps = (year: number) =>
   Object.entries(SEASON).map(([name, step]): Step<City> => [`${year}: ${name}`, world => step(world, year)])
 
-const FIRST_YEAR: readonly Step<City>[] = [
+const FIRST_SEASON: readonly Step<City>[] = [
   ['deploy the network', deployNetwork],
   ['write the files', writeFiles],
   ['open the rails', openRails],
   ...listSeasonSteps(YEARS[0]),
+]
+const ROUND_AND_COMPLAINT: readonly Step<City>[] = [
   ['review the projects', reviewProjects],
   ['cast the ballots', castBallots],
   ['pay the projects', payProjects],
@@ -53,6 +55,15 @@ const FIRST_YEAR: readonly Step<City>[] = [
   ['compare the money of the case', auditComplaint],
 ]
 const ALARMS: Step<City> = ['check the alarms', auditAlarms]
+const steps: readonly Step<City>[] = [
+  ...FIRST_SEASON,
+  ...ROUND_AND_COMPLAINT,
+  ...listSeasonSteps(YEARS[1]),
+  ['compare grants and bonds', auditGrantsAndBonds],
+  ['end the period', world => passTime(world, `${YEARS[1]}-09-20T01:00Z`)],
+  ["compare the city's report", auditReport],
+  ALARMS,
+]
 
 export const delta: Programme<City> = {
   name: 'delta',
@@ -61,14 +72,10 @@ export const delta: Programme<City> = {
   createSchedule,
   open: openCity,
   oldFaults: OLD_FAULTS,
-  steps: [
-    ...FIRST_YEAR,
-    ...listSeasonSteps(YEARS[1]),
-    ['compare grants and bonds', auditGrantsAndBonds],
-    ['end the period', world => passTime(world, `${YEARS[1]}-09-20T01:00Z`)],
-    ["compare the city's report", auditReport],
-    ALARMS,
-  ],
-  shortSteps: [...FIRST_YEAR, ALARMS],
-  lastingKinds: ['lost-reviewer', 'hostile-reviewer'],
+  steps,
+  listShortSteps(schedule) {
+    // What a reviewer leaves undone is paid next summer.
+    if (has(schedule, 'lost-reviewer', 'hostile-reviewer')) return steps
+    return [...FIRST_SEASON, ...(has(schedule, ...OF_FIRST_YEAR) ? ROUND_AND_COMPLAINT : []), ALARMS]
+  },
 }

@@ -46,7 +46,7 @@ const ALTERNATIVES: readonly (readonly Kind[])[] = [
   ['silent-panel', 'hostile-party'],
 ]
 /** The round and the complaint are in the first year. */
-const OF_FIRST_YEAR: readonly Kind[] = KINDS.slice(KINDS.indexOf('hostile-clerk'))
+export const OF_FIRST_YEAR: readonly Kind[] = KINDS.slice(KINDS.indexOf('hostile-clerk'))
 const MIN_HOUSEHOLDS = 10
 const MAX_FAILED_GAUGES = 2
 /** No warning; only a warning; a payout outside the dyke; one for all, and from the layer; a total loss outside the dyke. */

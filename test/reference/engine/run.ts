@@ -2,7 +2,7 @@
 import { cpSync, rmSync } from 'node:fs'
 import { refuseFalseAlarms } from './alarms.ts'
 import { measureRun } from './figures.ts'
-import { type Choice, has, type Schedule, YEARS } from './troubles.ts'
+import { type Choice, type Schedule, YEARS } from './troubles.ts'
 import type { World } from './world.ts'
 
 export type Step<W> = readonly [name: string, run: (world: W) => unknown]
@@ -30,17 +30,15 @@ export interface Programme<W extends World> {
   /** @param env for every command and service */
   open(schedule: W['schedule'], env: NodeJS.ProcessEnv): Promise<W>
   steps: readonly Step<W>[]
-  /** The steps of a run that leaves out the second year. */
-  shortSteps: readonly Step<W>[]
-  /** These troubles come in the first year, and only the second shows their outcome. */
-  lastingKinds: readonly string[]
+  /** The fewest steps that show the outcome of troubles of the first year. */
+  listShortSteps(schedule: Schedule): readonly Step<W>[]
   oldFaults: Record<string, OldFault>
 }
 
 export interface RunOptions {
   size?: readonly number[] | undefined
   choice?: Choice
-  /** The run leaves out the second year, unless a trouble needs it. */
+  /** The run leaves out what follows the first season, unless a trouble needs it. */
   isShort?: boolean | undefined
   onStep?: (name: string, seconds: number) => void
   /** Chain and services stay until this resolves. */
@@ -83,8 +81,8 @@ export function requireStruck({ schedule, struck }: World): void {
 export async function runProgramme<W extends World>(programme: Programme<W>, seed: number, options: RunOptions = {}) {
   const { size = programme.smallSize, choice = {}, onStep, onFailure, patches, until } = options
   const schedule = programme.createSchedule(seed, size, choice)
-  const needsSecondYear = has(schedule, ...programme.lastingKinds) || schedule.troubles.some(one => one.year > YEARS[0])
-  const steps = options.isShort && !needsSecondYear ? programme.shortSteps : programme.steps
+  const isShort = options.isShort && schedule.troubles.every(({ year }) => year === YEARS[0])
+  const steps = isShort ? programme.listShortSteps(schedule) : programme.steps
   const world = await programme.open(schedule, patches ? { MACHINE_PATCHES: JSON.stringify(patches) } : {})
   const beganMs = performance.now()
   const readSeconds = () => Math.round((performance.now() - beganMs) / 1_000)

@@ -1,7 +1,7 @@
 /** The programme of examples/maize, through two bad years. */
 import { auditAlarms } from '../engine/alarms.ts'
 import type { Programme, Step } from '../engine/run.ts'
-import { pick, YEARS } from '../engine/troubles.ts'
+import { has, pick, YEARS } from '../engine/troubles.ts'
 import { meet } from '../engine/world.ts'
 import {
   auditBonds,
@@ -67,14 +67,15 @@ const AUDITS: readonly Step<World>[] = [
   ["compare the sellers' money", auditSellers],
 ]
 
+const steps: readonly Step<World>[] = [...FIRST_YEAR, ['upgrade', upgrade], ...listSeasonSteps(YEARS[1], 1), ...AUDITS]
+
 export const maize: Programme<World> = {
   name: 'maize',
   kinds: KINDS,
   smallSize: [3, 50],
   createSchedule,
   open: openMaizeWorld,
-  steps: [...FIRST_YEAR, ['upgrade', upgrade], ...listSeasonSteps(YEARS[1], 1), ...AUDITS],
-  shortSteps: [...FIRST_YEAR, ...AUDITS],
-  lastingKinds: ['veto'],
+  steps,
+  listShortSteps: schedule => (has(schedule, 'veto') ? steps : [...FIRST_YEAR, ...AUDITS]),
   oldFaults: OLD_FAULTS,
 }
