@@ -45,7 +45,8 @@ const detours: Record<(typeof ENDPOINT_FAULTS)[number], (world: World, trouble: 
 export async function breakFirstEndpoint(world: World, kind: keyof typeof detours, trouble: Trouble): Promise<void> {
   const { chain, calendar, post } = world
   const beganMs = calendar.nowMs()
-  const endAlarms = allowAlarms(world, ['endpoint-failing'], MAX_DAYS)
+  // The watcher stays with an endpoint that answers, and says so if its events contradict each other.
+  const endAlarms = allowAlarms(world, ['endpoint-failing', ...(kind === 'index-lost' ? ['unreadable'] : [])], MAX_DAYS)
   chain.detour = await detours[kind](world, trouble)
   world.afterStep.add(async () => {
     if (calendar.nowMs() < beganMs + MIN_DAYS * DAY_MS) return false

@@ -8,8 +8,8 @@ import { type Chain, readChain } from '@nexus/runtime/chain/chain'
 import { blockTimes } from '@nexus/runtime/chain/reader'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { LATE_BLOCKS } from '@nexus/runtime/events/follow'
-import { readEvents } from '@nexus/runtime/events/read'
-import type { Hex } from 'viem'
+import { type EventClient, readEvents } from '@nexus/runtime/events/read'
+import { createPublicClient, type Hex, type PublicClient } from 'viem'
 
 /** `at`: the block's time, in unix seconds; 0 for an enrolment. */
 export type TimedEvent = RunEvent & { at: number }
@@ -23,6 +23,8 @@ const FOLLOWED = [...RUN_EVENTS, 'RunReported', 'RunBondReleased']
 const abi = payoutRunsAbi.filter(item => item.type === 'event' && FOLLOWED.includes(item.name))
 /** A stranger's wrong run is a reason to read everything again, so that must be rare. */
 const REREAD_MS = 3_600_000
+/** An event that one endpoint has lost is so much late, if another has it. */
+const COMPARE_MS = 600_000
 
 const toJson = (event: object): string =>
   JSON.stringify(event, (_, value) => (typeof value === 'bigint' ? `${value}n` : value))
@@ -57,9 +59,14 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
   let isLoaded = false
   let rereadAtMs = Number.NEGATIVE_INFINITY
 
-  async function readRange(from: number, to: number): Promise<void> {
+  /** Up to this block, all endpoints were asked. After a start, one request looks back. */
+  let comparedTo = cursor - config.logBlocks
+  let comparedAtMs = Number.NEGATIVE_INFINITY
+
+  /** @returns whether it found a new event */
+  async function readRange(from: number, to: number, source: EventClient = client): Promise<boolean> {
     const logs = await readChain(() =>
-      readEvents(client, { address, abi, fromBlock: BigInt(from), toBlock: BigInt(to), strict: true }),
+      readEvents(source, { address, abi, fromBlock: BigInt(from), toBlock: BigInt(to), strict: true }),
     )
     const timeOf = blockTimes(chain)
     const rows: [block: number, logIndex: number, event: string][] = []
@@ -80,11 +87,39 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
       )
     })
     cursor = Math.max(cursor, to)
+    return rows.length > 0
   }
 
   async function readBlocks(first: number, last: number): Promise<void> {
     for (let from = Math.max(fromBlock, first); from <= last; from += config.logBlocks)
       await readRange(from, Math.min(last, from + config.logBlocks - 1))
+  }
+
+  /** An endpoint that is behind can still have blocks that a reorg has replaced. */
+  async function readIfSameChain(from: number, to: number, source: PublicClient): Promise<boolean> {
+    const blockNumber = BigInt(to)
+    const [final, its] = await Promise.all([client.getBlock({ blockNumber }), source.getBlock({ blockNumber })])
+    if (its.hash !== final.hash) throw new Error(`an endpoint has another block ${to}`)
+    return readRange(from, to, source)
+  }
+
+  /**
+   * Asks every endpoint for the blocks that only one has answered. An endpoint that has lost its index reports no error, and the contract
+   * has no count that would show a run whose opening is missing. After a failure, the same blocks are asked for the next time.
+   */
+  async function compareEndpoints(): Promise<void> {
+    comparedAtMs = Date.now()
+    const sources = chain.endpoints?.separately?.().map(transport => createPublicClient({ transport })) ?? []
+    while (sources.length > 1 && comparedTo < cursor) {
+      const from = Math.max(fromBlock, comparedTo + 1)
+      const to = Math.min(cursor, from + config.logBlocks - 1)
+      if (from > to) return
+      const answers = await Promise.allSettled(sources.map(source => readIfSameChain(from, to, source)))
+      if (answers.some(one => one.status === 'fulfilled' && one.value))
+        chain.endpoints?.distrust('it lacks events of payout runs')
+      if (answers.some(({ status }) => status === 'rejected')) return
+      comparedTo = to
+    }
   }
 
   /** @returns whether there is anything new */
@@ -118,11 +153,13 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
     /** @returns whether there is anything new */
     async sync(finalBlock: bigint): Promise<boolean> {
       if (finalBlock > cursor) await readBlocks(cursor + 1 - LATE_BLOCKS, Number(finalBlock))
+      if (Math.abs(Date.now() - comparedAtMs) >= COMPARE_MS) await compareEndpoints()
       try {
         return load()
-      } catch (error) {
-        if (await reread()) return true // an event's run was missing
-        throw error
+      } catch {
+        // An event's run was missing.
+        await compareEndpoints()
+        return (await reread()) || load()
       }
     },
     find: (runId: Hex): FollowedRun | undefined => runs.get(runId),
