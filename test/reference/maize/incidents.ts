@@ -10,7 +10,7 @@ import { HOUR_MS } from '../engine/calendar.ts'
 import { applyNetwork, startMachine } from '../engine/network.ts'
 import { run } from '../engine/people.ts'
 import type { Letter } from '../engine/post.ts'
-import { passTime } from '../engine/time.ts'
+import { passTime, skip } from '../engine/time.ts'
 import { pick } from '../engine/troubles.ts'
 import { readOperators } from './generations.ts'
 import { changeCommittee } from './governance.ts'
@@ -58,6 +58,9 @@ export async function interruptSource(world: World, dueMs: number): Promise<void
   await passTime(world, dueMs)
   await passTime(world, dueMs + HOUR_MS)
   world.source.isDown = false
+  // The node delivers an alarm of the outage's last minute at its next looks.
+  await skip(world)
+  await skip(world)
   endAlarms()
 }
 
