@@ -30,12 +30,17 @@ export function startNetwork(reader: () => Reader): void {
     follow(reader, section)
     if (section.endsWith('#Start the practice world')) it('goes on with a token like USDT', useTetherLike)
   }
-  it('has printed no warning, since a practice network needs none', () =>
-    expect(
-      reader()
-        .read('transcript.txt')
-        .match(/^.*\bwarning\b.*$/gim),
-    ).to.equal(null))
+  it('has warned only of the powers that the admin keeps', () => {
+    // A run that goes on has later pages in its transcript.
+    const commands = reader().read('transcript.txt').split(/^\$ /m)
+    const transcript = commands.slice(0, commands.findIndex(text => text.includes('nexus deploy apply')) + 1).join('')
+    const listed = transcript.matchAll(/^Warnings\n((?: .*\n)+)/gm).flatMap(([, lines]) => lines.trim().split(/\n\s*/))
+    const warnings = [...listed, ...(transcript.match(/^.*\bwarning:.*$/gim) ?? [])]
+    expect([...new Set(warnings.map(text => text.split(/ \(|\. /)[0]))]).to.deep.equal([
+      "the admin keeps: payer of an operator's bond",
+      'the admin keeps: the keys of 4 of 4 operators, in its node',
+    ])
+  })
 }
 
 /** Page 3. @param isWhole otherwise it sells 30 of the 200 rows */
