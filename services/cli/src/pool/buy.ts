@@ -131,6 +131,8 @@ async function forMembers(
 }
 
 const MAX_NAMED = 10
+const FORMER_ACCOUNT =
+  'If one is the former account of a member, put it into the column "earlier accounts", or she is insured twice'
 
 function describeStanding(standing: MembersStanding, members: readonly Member[], again = false): string[] {
   const holders = [...standing.insured, ...standing.partlyInsured]
@@ -141,13 +143,12 @@ function describeStanding(standing: MembersStanding, members: readonly Member[],
     return accounts.length > 0 ? [`Warning: ${what}: ${accounts.slice(0, MAX_NAMED).join(', ')}${more}`] : []
   }
   const earlier = new Set(members.flatMap(one => one.earlierAccounts ?? []))
+  const dropped = standing.unlisted.filter(one => !earlier.has(one))
   return [
     ...(holders.length > 0 ? [`Members ${held}. They get only what they lack`] : []),
     ...warn('these members hold more than the table says, and only they can cancel it', standing.overInsured),
-    ...warn(
-      'you have insured these accounts, which the table lacks. They keep their cover. If one is the former account of a member, put it into the column "earlier accounts", or she is insured twice',
-      standing.unlisted.filter(one => !earlier.has(one)),
-    ),
+    ...warn('you have insured these accounts, which the table lacks. They keep their cover', dropped),
+    ...(dropped.length > 0 && standing.missing.length > 0 ? [FORMER_ACCOUNT] : []),
     ...warn(
       'these earlier accounts keep their cover and get its payout. If one is lost for good, delete it from the table to insure its member again',
       standing.unlisted.filter(one => earlier.has(one)),

@@ -130,7 +130,7 @@ export function testMembersTable(count: number): void {
       .with(4, [member(4), 140])
       .with(5, [member(5), 60])
     expect(await run(command('members.csv', corrected))).to.match(
-      new RegExp(`cancel it: ${member(5)}\n.*keep their cover: ${member(3)}\n`),
+      new RegExp(`cancel it: ${member(5)}\n.*keep their cover: ${member(3)}\n.*"earlier accounts"`),
     )
     expect(await spent()).to.equal(5 * count + 5 + 2)
     const holders = [-3, 4, 5, count - 1].map(member)
