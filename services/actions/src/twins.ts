@@ -88,6 +88,10 @@ export interface PayingVote {
 export const countRepeated = (payments: readonly string[], others: readonly string[]): number =>
   payments.filter(one => others.includes(one)).length
 
+/** The accounts that calls pay as other payments do. @param others from `namePayments` */
+export const listRepeatedPayees = (calls: readonly EncodedCall[], others: readonly string[]): Address[] =>
+  listPayees(calls.filter(call => countRepeated(namePayments([call]), others) > 0))
+
 /** Whether one of two lists has all payments of the other. */
 export const repeatsWhole = (a: readonly string[], b: readonly string[]): boolean =>
   a.length > 0 && b.length > 0 && (countRepeated(a, b) === a.length || countRepeated(b, a) === b.length)

@@ -176,6 +176,8 @@ describe('the treasuries of the seats and of a rail (long)', () => {
     await testing.passDecision(client, { manifest, decisionId })
     expect([await balanceOf(ana), await balanceOf(ben)]).to.deep.equal([100_000_000n, 200_500_000n])
     expect(await open(`--to ${ana} --amount '100 nxUSD'`)).to.include('has made already: 1')
+    write('next.csv', `account,amount\n${ana},101 nxUSD\n${ben},200.5 nxUSD`)
+    expect(await open('--table next.csv')).to.include(`Their payees are ${ben}.`)
 
     expect(await run('nvm treasury --csv safe.csv'))
       .to.include('4699.5 nxUSD')

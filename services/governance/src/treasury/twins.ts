@@ -3,7 +3,14 @@ import { requireCaughtUp } from '@nexus/actions/caught-up'
 import { refusal } from '@nexus/actions/message'
 import { requireNoToken } from '@nexus/actions/payee'
 import { RiskRefusal, riskField } from '@nexus/actions/risk'
-import { areCloseInTime, countRepeated, isHeldBy, listPayees, namePayments } from '@nexus/actions/twins'
+import {
+  areCloseInTime,
+  countRepeated,
+  isHeldBy,
+  listPayees,
+  listRepeatedPayees,
+  namePayments,
+} from '@nexus/actions/twins'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, isAddressEqual, zeroAddress } from 'viem'
@@ -40,6 +47,7 @@ export interface Treasury {
 /** Anybody who can propose can lengthen the history. Executed votes are counted apart, so that no flood hides one. */
 const MAX_COMPARED = 50
 const MAX_WARNINGS = 5
+const MAX_NAMED = 10
 
 /** The twins of calls, those that were paid first. @param ownId of the calls, if they are proposed already */
 async function findTwins({ network, timelock, readVotes }: Treasury, calls: readonly Call[], ownId?: string) {
@@ -97,6 +105,17 @@ function requireNoTokenPayee({ manifest }: GovernedNetwork, calls: readonly Call
   }
 }
 
+type Twin = Awaited<ReturnType<typeof findTwins>>[number]
+
+/** It names the payees, so that a proposer can take their rows out of a table, and need not pay them again to pay the rest. */
+function refuseTwin({ id, count, isExecuted, payments }: Twin, calls: readonly Call[]): RiskRefusal {
+  const repeats = say(isExecuted ? 'repeatsPaid' : 'repeatsOpen', { earlier: id, count })
+  const payees = listRepeatedPayees(calls, payments)
+  const named = payees.length > MAX_NAMED ? [...payees.slice(0, MAX_NAMED), '…'] : payees
+  const reason = payees.length > 0 ? say('repeatsTo', { repeats, payees: named.join(', ') }) : repeats
+  return new RiskRefusal('again', 'repeated-payment', reason, { repeats: id, count, payees })
+}
+
 export interface Proposer {
   chain: ChainReader
   /** The zero address for a draft whose proposer is not known yet. */
@@ -117,11 +136,10 @@ export async function checkPayments(
   if (namePayments(calls, treasury.timelock).length === 0) return false
   requireNoTokenPayee(chain, calls)
   if (account !== zeroAddress) await requireCaughtUp(chain, account)
-  for (const { id, count, isExecuted, readIsByStranger } of await findTwins(treasury, calls)) {
-    if (!isExecuted && (await readIsByStranger?.(account))) continue
+  for (const twin of await findTwins(treasury, calls)) {
+    if (!twin.isExecuted && (await twin.readIsByStranger?.(account))) continue
     if (again) return true
-    const reason = say(isExecuted ? 'repeatsPaid' : 'repeatsOpen', { earlier: id, count })
-    throw new RiskRefusal('again', 'repeated-payment', reason, { repeats: id, count })
+    throw refuseTwin(twin, calls)
   }
   return false
 }
@@ -129,10 +147,5 @@ export async function checkPayments(
 /** Refuses by hand what the keeper holds. @throws Refusal `repeated-payment` */
 export async function requireNotHeld(treasury: Treasury, { id, calls }: Pick<PastVote, 'id' | 'calls'>): Promise<void> {
   const paid = (await findTwins(treasury, calls, id)).find(({ holds }) => holds)
-  if (!paid) return
-  const { id: earlier, count } = paid
-  throw new RiskRefusal('again', 'repeated-payment', say('repeatsPaid', { earlier, count }), {
-    repeats: earlier,
-    count,
-  })
+  if (paid) throw refuseTwin(paid, calls)
 }
