@@ -1,5 +1,3 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { writeManifest } from '@nexus/chain/manifest'
@@ -13,6 +11,7 @@ import { expect } from 'chai'
 import { type Hex, keccak256, stringToHex } from 'viem'
 import { faultKey } from '../../../dapp/src/evidence/fault.ts'
 import { readMessages } from '../../dapp/support/messages.ts'
+import { confirmAfter } from '../../support/confirming.ts'
 import { JANUARY, samplePack } from '../evidence/aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
@@ -167,27 +166,13 @@ describe('a dispute by command (long)', () => {
     const args = { aepId, reason: 'It rained' }
     const { calls } = await prepareWriteAction(w.rpc.client, { ...sender, actionName: 'dispute.open', args })
 
-    const onTerminal = ['--import', 'data:text/javascript,process.stdin.isTTY=true', 'services/cli/src/main.ts']
-    const command = spawn(
-      process.execPath,
-      [...onTerminal, 'dispute', 'open', aepId, ...WHY, ...w.on, '--key-env', 'KEY'],
-      {
-        env: { ...process.env, KEY: late.privateKey },
-      },
+    const { status, stderr } = await confirmAfter(
+      ['dispute', 'open', aepId, ...WHY, ...w.on, '--key-env', 'KEY'],
+      { KEY: late.privateKey },
+      () => w.act(governor, 'dispute', 'open', aepId, ...WHY),
     )
-    const ended = once(command, 'close')
-    let said = ''
-    const asked = new Promise(resolve =>
-      command.stderr.on('data', data => {
-        said += data
-        if (said.includes('Send this?')) resolve(undefined)
-      }),
-    )
-    await Promise.race([asked, ended])
-    await w.act(governor, 'dispute', 'open', aepId, ...WHY)
-    command.stdin.end('y\n')
-    expect([(await ended)[0], said.includes('Send this?')], said).to.deep.equal([2, true])
-    expect(said).to.include('not-disputable')
+    expect(status, stderr).to.equal(2)
+    expect(stderr).to.include('not-disputable')
 
     const refused = await sendPrepared(w.rpc.client, { ...sender, calls }).catch(error => error)
     expect([refused.code, await countSent()]).to.deep.equal(['not-disputable', before])

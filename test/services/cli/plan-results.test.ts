@@ -19,11 +19,12 @@ import { httpTransport } from '@nexus/runtime/http/transport'
 import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { erc20Abi, type Hex, keccak256, parseAbi, toHex, zeroHash } from 'viem'
+import { confirmAfter } from '../../support/confirming.ts'
 import { whileUnmeasured } from '../../support/unmeasured.ts'
 import { duckdb } from '../payout/formats/peers.ts'
 import { auditJson } from '../payout/reconstruct/auditor.ts'
 import { anchorReport } from './anchor-report.ts'
-import { type RecordsWorld, startRecords } from './records.ts'
+import { type RecordsWorld, type Run, startRecords } from './records.ts'
 
 const { governor, sponsor: funder, keeper: checker, underwriter: witness, operators } = accounts
 const [payee] = accounts.holders
@@ -246,7 +247,18 @@ describe('a plan for results on chain', () => {
         expect(lifted.json().effects).to.include({ step, assets: `${4_380n * USD}` })
       })
     await expectRefusedIfUnmeasured('deposit')
-    const { poolId, assets, findings } = (await world.act(funder, 'plan', 'fund', file)).json().effects
+    const before = await balanceOf(funder)
+    let funded: Run | undefined
+    const late = await confirmAfter(
+      ['plan', 'fund', file, ...world.on, '--key-env', 'KEY'],
+      { KEY: funder.privateKey, NEXUS_JOURNAL: world.file('colleague') },
+      async () => {
+        funded = await world.act(funder, 'plan', 'fund', file)
+      },
+    )
+    expect(late.stderr).to.include('plan-changed')
+    expect(before - (await balanceOf(funder)), 'two people at once deposit once').to.equal(4_380n * USD)
+    const { poolId, assets, findings } = (funded ?? expect.fail()).json().effects
     // No operator has stated its work. A gift needs no waiting period.
     expect(findings.map(({ code }: { code: string }) => code)).to.deep.equal(Array(2).fill('measurement-unknown'))
     expect(BigInt(assets)).to.equal(2n * (150n + 150n + 1_890n) * USD)

@@ -25,6 +25,7 @@ import {
   prepareFundSubsidy,
   prepareOpenPool,
   prepareSettleCover,
+  sendPrepared,
   settleCover,
   withdrawSubsidy,
 } from '@nexus/lib/actions'
@@ -143,6 +144,9 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     const share = { kind: 'rail', account: agent, percent: 60 }
     expect(await problem({ shares: [share, share] })).to.include('total 121 %')
     expect(await problem({ shares: [{ ...share, account: 'committee' }] })).to.include('only for the kind')
+    expect(await problem({ shares: [{ ...share, account: manifest.assets['nxUSD'] }] })).to.include(
+      'is the contract of a token',
+    )
   })
 
   it('has no seller, no bond and no sale until its manager consents', async () => {
@@ -237,7 +241,11 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect(await failure(fundSubsidy(client, { ...funding, coverId: daily }))).to.equal('no-sponsor')
     expect(await failure(fundSubsidy(help.clientFor(donor), { ...funding, seller: undefined }))).to.equal('no-seller')
     expect((await prepareFundSubsidy(help.clientFor(donor), funding)).warnings).to.match(/can transfer its cover/)
+    const all = await prepareFundSubsidy(help.clientFor(donor), { ...funding, assets: await help.balance(donor) })
     await world.act(donor, 'pool', 'sponsor', season, '--amount', '120 nxUSD', '--seller', cooperative.address)
+    expect(await failure(sendPrepared(help.clientFor(donor), { manifest, calls: all.calls }))).to.equal(
+      'insufficient-balance',
+    )
     expect(await describeCover(season)).to.include({ sale: 'on-sale', capacityAssets: 2_000n * USD })
     expect(await failure(buyCover(help.clientFor(investor), one))).to.equal('Pools_NotSeller')
     expect(await failure(buyCover(client, { ...one, sumInsuredAssets: 2_001n * USD }))).to.equal('Pools_BudgetSpent')

@@ -116,6 +116,8 @@ describe('facilities', () => {
     // 2,700 + 250 of premium: senior gets 1,872, and junior 1,078.
     await buy(w, c + 2n, 2_500)
     await measure(w, c + 2n, 0n)
+    const toToken = { manifest, facility, to: getAddress(await w.token.getAddress()) }
+    expect(await collectFromFacility(as(alice), toToken).catch(error => error.code)).to.equal('pays-token')
     await collectFromFacility(as(alice), { manifest, facility })
     expect(await gain(alice)).to.equal(78)
     await setStandingOrder(as(bob), { manifest, facility, roll: false })
