@@ -9,6 +9,7 @@ const SHARED = new Set([
   'cover-not-measured',
   'covers-not-checked',
   'covers-not-paid',
+  'events-disputed',
   'events-not-checked',
   'evidence-late',
   'evidence-not-checked',

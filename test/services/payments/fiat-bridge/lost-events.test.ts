@@ -1,10 +1,10 @@
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { followRuns } from '@nexus/payments/bridge/runs/events'
-import { startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
+import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
 import { connectChain } from '@nexus/runtime/chain/chain'
-import { openStore } from '@nexus/runtime/database/sqlite'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { chainSchema } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import { encodeAbiParameters, encodeEventTopics, getAbiItem, toHex, zeroAddress, zeroHash } from 'viem'
@@ -29,40 +29,93 @@ const opening = {
   logIndex: '0x0',
 }
 
-/** @param fork gives its blocks other hashes */
-const serve = (logs: object[], fork = 0) =>
+/**
+ * @param logs what its index finds
+ * @param receipt the logs of its receipt, or null if it has none
+ * @param fork gives its blocks other hashes
+ * @param keepsFrom it refuses to search earlier blocks
+ */
+const serve = ({ logs = [], receipt = [opening], fork = 0, keepsFrom = 0 }) =>
   startFaultyEndpoint(async (method, [first]) => {
     if (method === 'eth_chainId') return toHex(8453)
     if (method === 'eth_blockNumber') return toHex(FINAL)
-    if (method === 'eth_getLogs')
+    if (method === 'eth_getTransactionReceipt') return receipt && { status: '0x1', logs: receipt }
+    if (method === 'eth_getLogs') {
+      if (Number(first.fromBlock) < keepsFrom) throw { code: 4444, message: 'pruned history unavailable' }
       return Number(first.fromBlock) <= OPENED_AT && OPENED_AT <= Number(first.toBlock) ? logs : []
+    }
     const number = first.startsWith('0x') ? Number(first) : FINAL
     const hash = toHex(number + (number < OPENED_AT ? 1 : 1 + 1_000 * fork), { size: 32 })
     return { number: toHex(number), hash, timestamp: toHex(Math.floor(Date.now() / 1_000)), transactions: [] }
   })
 
-describe('the runs of a bridge whose first endpoint has lost its events', () => {
-  afterEach(() => {
+describe('a run whose event the first endpoint does not give', () => {
+  const FOUND = { run: 'open', alarms: [] }
+  const DISPUTED = { run: undefined, alarms: ['events-disputed'] }
+  const knowing = { logs: [opening] }
+  let store: Store
+  let started: FaultyEndpoint[]
+
+  beforeEach(() => {
+    store = openStore(':memory:', bridgeMigrations)
+    started = []
+  })
+  afterEach(async () => {
     for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
+    store.close()
+    await Promise.all(started.map(one => one.close()))
   })
 
-  async function follow(fork: number) {
-    const endpoints = [await serve([]), await serve([opening], fork)]
-    const chain = connectChain(chainSchema.parse({ chainId: 8453, rpcUrls: endpoints.map(one => one.url) }))
-    const store = openStore(':memory:', bridgeMigrations)
-    try {
-      const runs = followRuns(chain, store, { payoutRuns, fromBlock: 0, lists: {} })
-      await runs.sync(BigInt(FINAL))
-      return { run: runs.find(runId)?.state, first: chain.endpoints.status()[0].state }
-    } finally {
-      store.close()
-      await Promise.all(endpoints.map(one => one.close()))
-    }
+  /** Starts a bridge's reader on the same store. */
+  async function start(...kinds: object[]) {
+    const endpoints = await Promise.all(kinds.map(serve))
+    started.push(...endpoints)
+    const rpcUrls = endpoints.map(one => one.url)
+    const chain = connectChain(chainSchema.parse({ chainId: 8453, rpcUrls, logBlocks: 20 }))
+    return followRuns(chain, store, { payoutRuns, fromBlock: 0, lists: {} })
+  }
+  async function follow(...kinds: object[]) {
+    const runs = await start(...kinds)
+    await runs.sync(BigInt(FINAL))
+    return { run: runs.find(runId)?.state, alarms: listAlarms().map(({ code }) => code) }
   }
 
-  it('come from the second, which it then uses', async () =>
-    expect(await follow(0)).to.deep.equal({ run: 'open', first: 'resting' }))
+  it('is found by the second, if the first has its receipt', async () =>
+    expect(await follow({}, knowing)).to.deep.equal(FOUND))
 
-  it('do not come from a second that has other blocks', async () =>
-    expect(await follow(1)).to.deep.equal({ run: undefined, first: 'good' }))
+  it('does not count on the word of the second alone', async () => {
+    for (const receipt of [[], null, [{ ...opening, data: opening.data.replace(/0$/, '1') }]])
+      expect(await follow({ receipt }, knowing)).to.deep.equal(DISPUTED)
+  })
+
+  it('counts once a third endpoint confirms it', async () => {
+    expect(await follow({ receipt: null }, knowing)).to.deep.equal(DISPUTED)
+    expect(await follow({ receipt: null }, knowing, {})).to.deep.equal(FOUND)
+  })
+
+  it('does not come from a second that has other blocks, and is still found after a restart', async () => {
+    expect(await follow({}, { ...knowing, fork: 1 })).to.deep.equal({ run: undefined, alarms: [] })
+    expect(await follow({}, knowing)).to.deep.equal(FOUND)
+  })
+
+  it('is found by a second that refuses older blocks', async () =>
+    expect(await follow({}, { ...knowing, keepsFrom: 70 })).to.deep.equal(FOUND))
+
+  it('is found beside an endpoint that refuses all blocks', async () =>
+    expect(await follow({}, { keepsFrom: FINAL + 1 }, knowing)).to.deep.equal(FOUND))
+
+  it('is looked for at once if another run seems wrong', async () => {
+    const runs = await start({}, knowing)
+    await runs.sync(BigInt(OPENED_AT - 1))
+    await runs.reread() // the first endpoint is not read again for an hour
+    await runs.sync(BigInt(FINAL))
+    expect([runs.find(runId), runs.countRepairs()]).to.deep.equal([undefined, 0])
+    expect([await runs.reread(), runs.find(runId)?.state, runs.countRepairs()]).to.deep.equal([true, 'open', 1])
+  })
+
+  it('is not asked for again after a restart', async () => {
+    await follow({}, knowing)
+    expect(await follow({}, knowing)).to.deep.equal(FOUND)
+    expect(started.at(-1)?.asked.get('eth_getLogs')).to.equal(undefined)
+  })
 })

@@ -65,11 +65,14 @@ export type Review = ReturnType<typeof createReview>
 export function createReview(deps: ReviewDeps) {
   const { store, runs, lists, registry, account, sights } = deps
   const checks = new Map<Hex, RunCheck>()
+  let repairs = runs.countRepairs()
   /** For each run, the number of its steps when a pack first named more. */
   const behind = new Map<Hex, { steps: number; sinceSeconds: number }>()
 
   async function recompute(record: FollowedRun): Promise<RunCheck> {
-    if (checks.get(record.runId)?.kind === 'wrong' && (await runs.reread())) checks.clear()
+    if (checks.get(record.runId)?.kind === 'wrong') await runs.reread()
+    if (runs.countRepairs() !== repairs) checks.clear()
+    repairs = runs.countRepairs()
     const check = checks.get(record.runId) ?? (await checkRun(runs.view(), record))
     if (check.kind !== 'unknown') checks.set(record.runId, check)
     return check
