@@ -1,6 +1,7 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { paymentMember, payments } from '@nexus/payments/bridge/role'
 import { accounts } from '@nexus/practice/local/accounts'
+import { passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { createBackup } from '@nexus/runtime/backup/create'
 import { restoreBackup } from '@nexus/runtime/backup/restore'
 import { requireRestored } from '@nexus/runtime/backup/restored'
@@ -109,6 +110,30 @@ describe('a payout run, through a running bridge and committee', () => {
       expect(await askMember('runs', { runId: run.runId })).to.deep.equal({ problem: reason })
       expect(await run.totals()).to.deep.equal({ paid: 0, returned: 2, held: 0 })
       expect(run.timesSent()).to.deep.equal([0, 0])
+    })
+
+    it('is found right by a member whose first endpoint has lost its opening', async () => {
+      const run = await w.draft(1)
+      const { chain } = w.firstConfig
+      const real = passOnTo(w.world.chain.url)
+      const lossy = await startFaultyEndpoint(async (method, params) => {
+        const result = await real(method, params)
+        return method === 'eth_getLogs' ? result.filter(log => log.topics[1] !== run.runId) : result
+      })
+      try {
+        await w.lists.publish(run.list)
+        await w.stopMember()
+        await run.open({ isPublished: false })
+        await w.world.clock.moveBy(60)
+        await w.restartMember({ chain: { ...chain, rpcUrls: [lossy.url] } })
+        expect((await askMember('runs', { runId: run.runId }, 0)).problem).to.include('does not see the run')
+        await w.restartMember({ chain: { ...chain, rpcUrls: [lossy.url, ...chain.rpcUrls] } })
+        expect(await askMember('runs', { runId: run.runId }, 0)).to.have.keys('signature')
+      } finally {
+        await w.restartMember()
+        await lossy.close()
+      }
+      await run.handed(0)
     })
 
     it('goes back whole if the provider does not take its token', async () => {

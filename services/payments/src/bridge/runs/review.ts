@@ -69,13 +69,20 @@ export function createReview(deps: ReviewDeps) {
   /** For each run, the number of its steps when a pack first named more. */
   const behind = new Map<Hex, { steps: number; sinceSeconds: number }>()
 
-  async function recompute(record: FollowedRun): Promise<RunCheck> {
-    if (checks.get(record.runId)?.kind === 'wrong') await runs.reread()
+  async function recall(record: FollowedRun): Promise<RunCheck> {
     if (runs.countRepairs() !== repairs) checks.clear()
     repairs = runs.countRepairs()
     const check = checks.get(record.runId) ?? (await checkRun(runs.view(), record))
     if (check.kind !== 'unknown') checks.set(record.runId, check)
     return check
+  }
+
+  /** A right run seems wrong to a member that lacks an event, and a dispute of its verdict would cost the member's bond. */
+  async function recompute(record: FollowedRun): Promise<RunCheck> {
+    const check = await recall(record)
+    if (check.kind !== 'wrong') return check
+    await runs.reread()
+    return recall(record)
   }
 
   /** A bridge that stays ahead of this member has events that this member's endpoint lost. */
