@@ -1,16 +1,18 @@
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { accounts } from '@nexus/practice/local/accounts'
 import { serveWebApplication } from '@nexus/practice/local/web-application'
 import { createLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import type { Address } from 'viem'
-import { type CocmWorld, startCocmWorld } from '../e2e/support/cocm-world.ts'
+import { type Address, zeroHash } from 'viem'
+import { type CocmWorld, recipientOf, startCocmWorld } from '../e2e/support/cocm-world.ts'
 import { HONEST, PROJECTS, RADIO, RING, TOKEN } from '../services/funding/cocm/gitcoin.ts'
 import { barriers } from './support/barriers.ts'
 import { builtPages } from './support/recorded-run.ts'
+import { confirmReview, reviewOf } from './support/review.ts'
 import { sharedBrowser } from './support/session.ts'
-import { installWallet } from './support/wallet.ts'
+import { installWallet, type TestWallet } from './support/wallet.ts'
 
 const { deployer: admin, keeper: teller, reviewer } = accounts
 const [guard] = accounts.holders
@@ -21,11 +23,22 @@ describe('the pages of a round that pays the cluster match (deep)', () => {
   let page: Page
   let visit: (privateKey: `0x${string}`, route: string) => Promise<void>
   let round: Address
+  let wallet: TestWallet
   let workers = 0
   const says = (text: string | RegExp) => page.getByText(text).first().waitFor()
   const press = (name: string) => page.getByRole('button', { name }).first().click()
   const send = () => page.getByRole('button', { name: 'Continue with Test Wallet' }).last().click()
   const radio = () => page.locator('.projects li', { hasText: 'radio' })
+  async function postFalseShares(): Promise<void> {
+    const { results } = (await world.look('round', 'show', round)).terms
+    const amounts = PROJECTS.map((_, n) => BigInt(n === RADIO ? 9_000 * TOKEN : 0))
+    await world.send(teller.address, {
+      address: results,
+      abi: tellerResultsAbi,
+      functionName: 'post',
+      args: [round, amounts],
+    })
+  }
 
   before(async function () {
     const browser = await sharedBrowser(this)
@@ -39,7 +52,7 @@ describe('the pages of a round that pays the cluster match (deep)', () => {
     visit = async (privateKey, route) => {
       await page?.context().close()
       const context = await browser.newContext({ locale: 'en-KE' })
-      await installWallet(context, world.rpcUrl, privateKey)
+      wallet = await installWallet(context, world.rpcUrl, privateKey)
       page = await context.newPage()
       workers = 0
       page.on('worker', () => workers++)
@@ -95,14 +108,7 @@ describe('the pages of a round that pays the cluster match (deep)', () => {
 
   it('show a false post, which the guard finds by a button and voids', async () => {
     await world.moveTo(19)
-    const { results } = (await world.look('round', 'show', round)).terms
-    const amounts = PROJECTS.map((_, n) => BigInt(n === RADIO ? 9_000 * TOKEN : 0))
-    await world.send(teller.address, {
-      address: results,
-      abi: tellerResultsAbi,
-      functionName: 'post',
-      args: [round, amounts],
-    })
+    await postFalseShares()
     await visit(guard.privateKey, `round/${round}`)
     await radio().getByText(/9,000/).first().waitFor()
     expect(workers).to.equal(0)
@@ -135,5 +141,34 @@ describe('the pages of a round that pays the cluster match (deep)', () => {
     await send()
     await says('The teller has posted the same')
     expect((await world.look('round', 'check', round)).isPostRight).to.equal(true)
+  })
+
+  it('make a false post final only once the box is ticked', async () => {
+    const { root } = (await world.look('round', 'check', round)).post.standing
+    await world.act(guard, 'round', 'void-post', round, root, '--reason', 'By mistake again')
+    await postFalseShares()
+    await world.moveTo(28)
+    await visit(admin.privateKey, `round/${round}`)
+    await press('Make the shares final')
+    const dialog = page.getByRole('dialog')
+    const box = dialog.getByLabel('Pay the wrong shares')
+    await dialog.getByText('The round takes over the posted shares').waitFor()
+    expect(await box.count(), 'the box, before its refusal').to.equal(0)
+    await send()
+    expect(await dialog.getByRole('alert').textContent()).to.match(
+      /The posted shares are not those that the donations give\..* can still be cancelled\. To go on anyway, tick/,
+    )
+    expect(wallet.asked).not.to.include('eth_sendTransaction')
+    const result = { address: round, abi: quadraticRoundAbi, functionName: 'result' } as const
+    expect(await world.rpc.client.readContract(result)).to.deep.equal([zeroHash, 0n, 0n])
+
+    await box.check()
+    await send()
+    await reviewOf(page).getByText('The posted shares are not those').waitFor()
+    await confirmReview(page)
+    await dialog.locator('.done').waitFor()
+    await world.act(admin, 'round', 'collect', round, `${RADIO}`)
+    const given = [...HONEST, ...RING].reduce((sum, basket) => sum + (basket.radio ?? 0), 0)
+    expect(await world.balance(recipientOf(round, RADIO))).to.equal(BigInt((9_000 + given) * TOKEN))
   })
 })
