@@ -1,5 +1,6 @@
 /** A round from its opening to its last milestone. Everybody has a device and a wallet of her own. The tests build on each other. */
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { getRounds } from '@nexus/lib/actions/get-rounds'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { seats } from '@nexus/practice/local/nvm'
@@ -9,6 +10,7 @@ import { type Address, encodeFunctionData, getAddress } from 'viem'
 import { roundsRole } from '../../../services/practice/src/local/commons/city.ts'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
+import { confirmReview, reviewOf } from '../../dapp/support/review.ts'
 import { desktop } from '../../dapp/support/screens.ts'
 
 const DAY = 86_400
@@ -240,6 +242,51 @@ describe('a funding round in the browser', function () {
     await says(/Donation of 25\snxUSD/, gift)
     await gift.getByRole('button', { name: 'Take it back' }).waitFor()
     await inspectPage(page, 'donor')
+  })
+
+  it('gives a gift back to a lost wallet only once the donor has ticked the box', async () => {
+    const [lost, replacement] = accounts.holders
+    const { rounds } = await getRounds(site.rpc.client, { manifest: site.manifest })
+    const round = { address: rounds[0]?.address ?? '0x', abi: quadraticRoundAbi } as const
+    const { gate } = JSON.parse(await site.run(city, 'round', 'show', round.address, '--json')).terms
+    const run = (who: Account, ...args: string[]) => site.run(who, 'round', ...args, '--yes')
+    for (const { address } of [lost, replacement]) await site.mint(address, 7n * USD)
+    await run(city, 'attest', gate, lost.address, '--person', '3')
+    await run(lost, 'give', round.address, '0=7 nxUSD')
+    await run(city, 'revoke', gate, lost.address)
+    await run(city, 'attest', gate, replacement.address, '--person', '3')
+    await run(replacement, 'register', round.address)
+    const readGift = async () =>
+      (await site.rpc.client.readContract({ ...round, functionName: 'giftOf', args: [0, replacement.address, 0] }))[0]
+    const readBalances = () => Promise.all([lost, replacement].map(({ address }) => site.balance(address)))
+    const [ofLost = 0n, ofReplacement] = await readBalances()
+
+    // The basket only adds. A smaller amount must not replace the gift, and so send the rest to the lost wallet.
+    await arrive(replacement, 'rounds')
+    await follow('Lakeside')
+    confirmation = undefined
+    await main().getByLabel(`Your donation to “${PUMPS}”`).fill('1')
+    await press('Review 1 donation', main().locator('.basket'))
+    await says(/so you cannot add to it\. Nothing was sent\. Take that donation back first\./)
+
+    await press('Take it back')
+    const box = dialog().getByLabel('Send the money to my old wallet')
+    await says('comes back to who paid it', dialog())
+    expect(await box.count(), 'the box, before its refusal').to.equal(0)
+    await press('Continue with Test Wallet', dialog())
+    expect(await dialog().getByRole('alert').textContent())
+      .to.match(/7\snxUSD goes back to .* If that wallet is lost, so is the money\. To go on anyway, tick/)
+      .and.include(`…${getAddress(lost.address).slice(-4)}`)
+    expect([confirmation, await readGift()], 'the wallet was not asked').to.deep.equal([undefined, 7n * USD])
+
+    await box.check()
+    await press('Continue with Test Wallet', dialog())
+    await says('If that wallet is lost', reviewOf(page))
+    await confirmReview(page)
+    await says('Your donation was taken back.', dialog())
+    expect(await readGift()).to.equal(0n)
+    await run(lost, 'owed', round.address, lost.address)
+    expect(await readBalances()).to.deep.equal([ofLost + 7n * USD, ofReplacement])
   })
 
   it('is tallied, and pays each project its gifts and its first milestone', async () => {
