@@ -63,7 +63,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'events-disputed': {
       when: 'One endpoint reports an event of a payout run, and no other has it in its receipt. The event does not count.',
       remedy:
-        'Look up the transaction in a block explorer. If it has the event, add an endpoint of another provider to `chain.rpcUrls`. If not, take out the endpoint that reports it.',
+        'Look up the block in a block explorer. If it has the event, add an endpoint of another provider to `chain.rpcUrls`. If not, take out the endpoint that reports it.',
     },
     'finality-unknown': {
       when: 'No endpoint names a valid final block, or the tag `finalized` has been behind its earlier value for 15 minutes.',

@@ -1,6 +1,7 @@
+import { mock } from 'node:test'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
-import { followRuns } from '@nexus/payments/bridge/runs/events'
+import { type FollowedRuns, followRuns } from '@nexus/payments/bridge/runs/events'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
 import { connectChain } from '@nexus/runtime/chain/chain'
@@ -25,6 +26,7 @@ const opening = {
   topics: encodeEventTopics({ abi: payoutRunsAbi, eventName: 'RunOpened', args }),
   data: encodeAbiParameters(fields, fields.map(zeroOf)),
   blockNumber: toHex(OPENED_AT),
+  blockHash: toHex(OPENED_AT + 1, { size: 32 }),
   transactionHash: zeroHash,
   logIndex: '0x0',
 }
@@ -35,8 +37,9 @@ const opening = {
  * @param fork gives its blocks other hashes
  * @param keepsFrom it refuses to search earlier blocks
  */
-const serve = ({ logs = [], receipt = [opening], fork = 0, keepsFrom = 0 }) =>
+const serve = (kind: object) =>
   startFaultyEndpoint(async (method, [first]) => {
+    const { logs = [], receipt = [opening], fork = 0, keepsFrom = 0 } = kind
     if (method === 'eth_chainId') return toHex(8453)
     if (method === 'eth_blockNumber') return toHex(FINAL)
     if (method === 'eth_getTransactionReceipt') return receipt && { status: '0x1', logs: receipt }
@@ -54,28 +57,27 @@ describe('a run whose event the first endpoint does not give', () => {
   const DISPUTED = { run: undefined, alarms: ['events-disputed'] }
   const knowing = { logs: [opening] }
   let store: Store
-  let started: FaultyEndpoint[]
+  let started: Map<object, FaultyEndpoint>
 
   beforeEach(() => {
     store = openStore(':memory:', bridgeMigrations)
-    started = []
+    started = new Map()
   })
   afterEach(async () => {
     for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
     store.close()
-    await Promise.all(started.map(one => one.close()))
+    await Promise.all(started.values().map(one => one.close()))
   })
 
-  /** Starts a bridge's reader on the same store. */
+  /** Starts a bridge's reader on the same store. An endpoint of the same kind keeps its URL. */
   async function start(...kinds: object[]) {
-    const endpoints = await Promise.all(kinds.map(serve))
-    started.push(...endpoints)
-    const rpcUrls = endpoints.map(one => one.url)
+    for (const kind of kinds) if (!started.has(kind)) started.set(kind, await serve(kind))
+    const rpcUrls = kinds.map(kind => started.get(kind)?.url)
     const chain = connectChain(chainSchema.parse({ chainId: 8453, rpcUrls, logBlocks: 20 }))
     return followRuns(chain, store, { payoutRuns, fromBlock: 0, lists: {} })
   }
-  async function follow(...kinds: object[]) {
-    const runs = await start(...kinds)
+  const follow = async (...kinds: object[]) => look(await start(...kinds))
+  async function look(runs: FollowedRuns) {
     await runs.sync(BigInt(FINAL))
     return { run: runs.find(runId)?.state, alarms: listAlarms().map(({ code }) => code) }
   }
@@ -89,23 +91,51 @@ describe('a run whose event the first endpoint does not give', () => {
   })
 
   it('counts once a third endpoint confirms it', async () => {
-    expect(await follow({ receipt: null }, knowing)).to.deep.equal(DISPUTED)
-    expect(await follow({ receipt: null }, knowing, {})).to.deep.equal(FOUND)
+    const third = { receipt: null }
+    const runs = await start({ receipt: null }, knowing, third)
+    expect(await look(runs)).to.deep.equal(DISPUTED)
+    third.receipt = [opening]
+    mock.timers.enable({ apis: ['Date'], now: Date.now() + 600_000 })
+    expect(await look(runs).finally(() => mock.timers.reset())).to.deep.equal(FOUND)
   })
 
   it('does not come from a second that has other blocks, and is still found after a restart', async () => {
-    expect(await follow({}, { ...knowing, fork: 1 })).to.deep.equal({ run: undefined, alarms: [] })
-    expect(await follow({}, knowing)).to.deep.equal(FOUND)
+    const second = { ...knowing, fork: 1 }
+    expect(await follow({}, second)).to.deep.equal({ run: undefined, alarms: [] })
+    second.fork = 0
+    expect(await follow({}, second)).to.deep.equal(FOUND)
   })
 
   it('is found by a second that refuses older blocks', async () =>
     expect(await follow({}, { ...knowing, keepsFrom: 70 })).to.deep.equal(FOUND))
 
-  it('is found beside an endpoint that refuses all blocks', async () =>
-    expect(await follow({}, { keepsFrom: FINAL + 1 }, knowing)).to.deep.equal(FOUND))
+  it('is found beside an endpoint that refuses all blocks, garbles events or invents them', async () => {
+    const invented = { ...opening, logIndex: '0x1' }
+    for (const [spare, alarms] of [
+      [{ keepsFrom: FINAL + 1 }, []],
+      [{ logs: [{ ...opening, address: 7 }] }, []],
+      [{ logs: [invented] }, ['events-disputed']],
+    ]) {
+      store.run('DELETE FROM run_events')
+      expect(await follow({}, spare, { ...knowing })).to.deep.equal({ run: 'open', alarms })
+    }
+  })
 
-  it('is looked for at once if another run seems wrong', async () => {
-    const runs = await start({}, knowing)
+  it('is read from its bytes, whatever the second says that they mean', async () => {
+    const explained = { ...opening, eventName: 'RunTaken', args: { runId } }
+    expect(await follow({}, { logs: [explained] })).to.deep.equal(FOUND)
+  })
+
+  it('is not confirmed for a malformed hash, or in a block that a reorg has replaced', async () => {
+    const orphan = { ...opening, blockHash: zeroHash }
+    const first = { receipt: [orphan] }
+    for (const log of [{ ...opening, transactionHash: `0x${'ab'.repeat(1_000)}` }, orphan])
+      expect((await follow(first, { logs: [log] })).run).to.equal(undefined)
+    expect(started.get(first)?.asked.get('eth_getTransactionReceipt')).to.equal(undefined)
+  })
+
+  it('is looked for at once if another run seems wrong, also while old blocks are left', async () => {
+    const runs = await start({}, { ...knowing, keepsFrom: 50 })
     await runs.sync(BigInt(OPENED_AT - 1))
     await runs.reread() // the first endpoint is not read again for an hour
     await runs.sync(BigInt(FINAL))
@@ -115,7 +145,8 @@ describe('a run whose event the first endpoint does not give', () => {
 
   it('is not asked for again after a restart', async () => {
     await follow({}, knowing)
+    started.get(knowing)?.asked.clear()
     expect(await follow({}, knowing)).to.deep.equal(FOUND)
-    expect(started.at(-1)?.asked.get('eth_getLogs')).to.equal(undefined)
+    expect(started.get(knowing)?.asked.get('eth_getLogs')).to.equal(undefined)
   })
 })

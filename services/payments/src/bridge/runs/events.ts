@@ -68,10 +68,10 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
   let runs = new Map<Hex, FollowedRun>()
   let isLoaded = false
   let rereadAtMs = Number.NEGATIVE_INFINITY
-  /** How many events were found in blocks that had been read. */
-  let repairs = 0
+  /** How many events were found in blocks that had been read, and how many of these the runs show. */
+  const repairs = { found: 0, loaded: 0 }
 
-  const isKnown = ({ blockNumber, logIndex }: DecodedLog): boolean =>
+  const isKnown = ({ blockNumber, logIndex }: Pick<DecodedLog, 'blockNumber' | 'logIndex'>): boolean =>
     own.get('SELECT 1 FROM run_events WHERE block_number = ? AND log_index = ?', Number(blockNumber), logIndex) !==
     undefined
 
@@ -93,7 +93,7 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
         own.run('INSERT OR IGNORE INTO run_events (block_number, log_index, event) VALUES (?, ?, ?)', ...row)
       saveCursor(own, address, Math.max(cursor, to))
     })
-    repairs += rows.filter(([block]) => block <= cursor).length
+    repairs.found += rows.filter(([block]) => block <= cursor).length
     cursor = Math.max(cursor, to)
   }
 
@@ -110,14 +110,13 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
     }
   }
 
-  const comparedKey = `${address} compared`
   const compare = compareEndpoints(chain, {
     address,
     abi,
-    comparedTo: readCursor(own, comparedKey) ?? fromBlock - 1,
     isKnown,
     keep,
-    saveComparedTo: block => saveCursor(own, comparedKey, block),
+    readSearchedTo: id => readCursor(own, `${address} ${id}`) ?? fromBlock - 1,
+    saveSearchedTo: (id, block) => saveCursor(own, `${address} ${id}`, block),
   })
 
   /** @returns whether there is anything new */
@@ -134,6 +133,7 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
     )
     events = all
     isLoaded = true
+    repairs.loaded = repairs.found
     return all.length > 0
   }
 
@@ -151,7 +151,7 @@ export function followRuns(chain: Chain, own: Store, { payoutRuns: address, from
     address,
     reread,
     /** It grows whenever a lost event is found. What was concluded before may then be wrong. */
-    countRepairs: (): number => repairs,
+    countRepairs: (): number => repairs.loaded,
     /** @returns whether there is anything new */
     async sync(finalBlock: bigint): Promise<boolean> {
       if (finalBlock > cursor) await readBlocks(cursor + 1 - LATE_BLOCKS, Number(finalBlock))

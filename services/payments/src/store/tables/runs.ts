@@ -3,8 +3,8 @@
  * - fiat_runs: how many of a run's events those rows show, and the block for their receipt codes.
  *
  * Only in a bridge's or member's own store:
- * - run_events, run_cursor: the contract's final events, and the last block that was read. The row `ADDRESS compared` has the block
- *   up to which the endpoints were compared.
+ * - run_events, run_cursor: the contract's final events, and the last block that was read. A row `ADDRESS ID` has the block up to
+ *   which one endpoint was searched for lost events.
  * - run_choices: whether the bridge pays or returns a run or a line. It never changes its mind.
  * - run_packs: the verdicts that the bridge has put before the committee.
  */
