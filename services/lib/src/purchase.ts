@@ -2,7 +2,7 @@ import { planChecked } from '@nexus/actions/check-again'
 import type { Sender } from '@nexus/actions/send-calls'
 import { type Member, planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
-import { type DistributionTerms, readList } from '@nexus/cover/terms/distribution/list'
+import { type ListView, readList } from '@nexus/cover/terms/distribution/list'
 import { describeSellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Client } from 'viem'
@@ -29,16 +29,16 @@ export type PurchaseParameters = WriteParameters &
  * Plans a purchase, and refuses it as `buyCover` does.
  * @param list in place of `households`, if the caller has read and checked the list itself
  */
-export const preparePurchase = async (client: Client, parameters: PurchaseParameters, list?: DistributionTerms) =>
+export const preparePurchase = async (client: Client, parameters: PurchaseParameters, list?: ListView) =>
   planChecked(async () => planCover(await connectSender(client, parameters), parameters, list))
 
-async function planCover(sender: Sender, parameters: PurchaseParameters, list?: DistributionTerms) {
+async function planCover(sender: Sender, parameters: PurchaseParameters, list?: ListView) {
   const { sumInsuredAssets, holder, households, again } = parameters
   if (holder !== undefined && (households !== undefined || list))
     throw inputError('usage', 'a cover is bought for a `holder` or for `households`: give one of them')
   const coverId = await resolveCoverId(sender.network, parameters)
-  const terms = households === undefined ? list : readList(households).terms
-  const insured = terms ?? parseRecipient(holder ?? sender.account.address, 'holder')
+  const read = households === undefined ? list : readList(households)
+  const insured = read ?? parseRecipient(holder ?? sender.account.address, 'holder')
   return {
     coverId,
     ...(await planPurchase(sender, { coverId, sumInsuredAssets, insured, again, overrides: parameters })),

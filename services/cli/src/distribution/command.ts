@@ -16,6 +16,7 @@ import {
   claimOf,
   createList,
   type DistributionTerms,
+  listAccounts,
   listLines,
   readClaim,
 } from '@nexus/cover/terms/distribution/list'
@@ -85,11 +86,9 @@ const create = action({
     }
     const { entries, totalWeight, fiat, warnings } = await readTableFile(input, choice, options.public === true)
     warnings.forEach(printWarning)
-    requireNoToken(
-      Iterator.from(entries).map(({ account }) => account),
-      [asset],
-    )
     const made = createList(asset, claimsEndAt, entries)
+    // The purchase refuses this too. Without a network, an earlier list can still be made again from its table.
+    if (options.rpc) requireNoToken(listAccounts(made), [asset])
     const at = options.rpc ? await locate(await openNetwork(options), made.terms) : null
     await writeLines(out, listLines({ ...made, fiat }))
     if (proofs) await writeLines(proofs, claimLines(made))

@@ -89,11 +89,15 @@ async function forHolder(deps: Deps, poolId: Hex, purchase: Purchase) {
   const { offer, amount, holder, list, again, beyondBonds, allowUnmeasured } = purchase
   if (amount === undefined)
     throw inputError('usage', 'the sum insured is missing: give --amount, such as --amount "1000 nxUSD"')
-  const listTerms = list === undefined ? undefined : (await openList(list)).terms
+  const households = list === undefined ? undefined : await openList(list)
   const asset = await assetOfPool(deps.network, poolId)
   const sumInsuredAssets = parseAmount(amount, asset)
   const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, again, beyondBonds, allowUnmeasured }
-  const prepared = await withAmountHints(asset, () => preparePurchase(deps.network.client, parameters, listTerms), list)
+  const prepared = await withAmountHints(
+    asset,
+    () => preparePurchase(deps.network.client, parameters, households),
+    list,
+  )
   const heldAssets = sumInsuredAssets - prepared.sumInsuredAssets
   const isPartial = heldAssets > 0n && prepared.calls.length > 0
   const warnings = isPartial

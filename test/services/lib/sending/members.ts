@@ -188,6 +188,20 @@ export function testMembersTable(count: number): void {
     expect((await buy(100n)).transactions).to.deep.equal([])
     expect((await buy(140n)).sumInsuredAssets).to.equal(40n * USD)
     expect(await paidAfter('--amount', '100 nxUSD', '--again')).to.equal(5 + 2 + 5)
+
+    const token = world.manifest.assets['nxUSD']
+    const slip = listText(
+      createList(token, seconds('2020-01-01'), [{ ...households[0], account: token.toLowerCase() }]),
+    )
+    writeFileSync(world.file('list.json'), slip)
+    expect(await run(args, ['--amount', '100 nxUSD'])).to.include('is the contract of a token')
+    const refused = buyCover(world.rpc.walletOf(clerk), {
+      ...purchase,
+      households: JSON.parse(slip),
+      sumInsuredAssets: USD,
+    })
+    expect(await refused.catch(error => error.code)).to.equal('pays-token')
+    expect((await spent()) - before).to.equal(5 + 2 + 5)
   })
 
   it('buys nothing again behind an endpoint whose events and calls lack the last block', async () => {

@@ -12,7 +12,7 @@ import { type Address, type Hex, isAddressEqual } from 'viem'
 import type { OfferCheck } from '../../sale/check-offer.ts'
 import { checkSale } from '../../sale/check-sale.ts'
 import { type Overrides, requireNoRefusal } from '../../sale/findings.ts'
-import type { DistributionTerms } from '../../terms/distribution/list.ts'
+import { type DistributionTerms, type ListView, listAccounts } from '../../terms/distribution/list.ts'
 import { preparation } from '../distribution/calls.ts'
 import { findDistribution } from '../distribution/read.ts'
 import { findGroup, hasGroup } from '../shared-limits/read.ts'
@@ -32,7 +32,7 @@ export interface Purchase {
   coverId: Hex
   sumInsuredAssets: bigint
   /** The account that payouts go to, or a list of households that share them. */
-  insured: Address | DistributionTerms
+  insured: Address | ListView
   /** Adds the sum to what a list holds. Otherwise a list gets only what it lacks of that sum. */
   again?: boolean | undefined
   overrides?: Overrides
@@ -67,9 +67,14 @@ export async function planPurchase(sender: Sender, purchase: Purchase): Promise<
   requireAmount(purchase.sumInsuredAssets, 'sum insured')
   const asset = await assetOfPool(network, poolIdOf(coverId))
   const { offer } = await coverAt(network, coverId)
+  requireNoToken(typeof insured === 'string' ? [insured] : listAccounts(insured), [
+    asset.address,
+    ...Object.values(network.manifest.assets),
+  ])
   const { holder, calls } =
-    typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
-  requireNoToken([holder], [asset.address, ...Object.values(network.manifest.assets)])
+    typeof insured === 'string'
+      ? { holder: insured, calls: [] }
+      : await planList(network, insured.terms, asset, offer.to)
   const wanted = { holder, sumInsuredAssets: purchase.sumInsuredAssets }
   const isShared = await requireSharedPurchase(network, coverId, [wanted])
   const isDifference = isShared || (typeof insured !== 'string' && !purchase.again)

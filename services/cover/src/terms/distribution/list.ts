@@ -30,6 +30,10 @@ export type ListView<E extends Entries = Entries> = Omit<DistributionList, 'entr
   fiat?: (Omit<FiatRecipients, 'recipients'> & { recipients: Iterable<FiatRecipient> }) | undefined
 }
 
+export function* listAccounts({ entries }: Pick<ListView, 'entries'>): Generator<Address> {
+  for (const { account } of entries) yield account
+}
+
 export function createList<E extends Entries>(
   asset: Address,
   claimsEndAt: number,
