@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { messageText } from '@nexus/actions/message'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { voteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
 import { listDuties } from '@nexus/lib/duties/list'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -312,7 +313,7 @@ describe('the pages on which a rail is run (long)', () => {
     for (const [label, n] of Object.entries({ ...days, ...later }))
       await fill(label, (await world.inDays(n)).slice(0, 10))
     await fill('Amount', '100')
-    await fill('Number of equal payments to each project', '3')
+    await fill('Number of equal payments to each project', '4')
     await fill('Account that confirms residents', clerk.address)
     await preview()
     await says('has no list of them yet')
@@ -401,6 +402,35 @@ describe('the pages on which a rail is run (long)', () => {
     await page.getByRole('dialog').getByRole('textbox').fill('The clay is <b>here</b>')
     await confirm()
     await page.locator('.timeline', { hasText: 'The clay is <b>here</b>' }).waitFor()
+  })
+
+  it('propose a second release within 21 days only once the box is ticked, on both forms', async () => {
+    const round = getAddress((await rail.show()).rounds[0])
+    const read = { address: round, abi: quadraticRoundAbi, functionName: 'projectOf', args: [0] } as const
+    const countReleased = async () => (await world.rpc.client.readContract(read)).released
+    await rail.pass('release', round, '0')
+    const forms = [
+      {
+        place: `/round/${round}/propose/release?project=0`,
+        cause: /Milestone 2 of this project was released at .* To go on anyway, tick “\W?Release one more milestone/,
+        box: 'Release one more milestone',
+      },
+      {
+        place: `/proposal/1/new/release?round=${round}&project=0`,
+        cause: /The same payment .* was proposed in the last 21 days\..* tick the box above/,
+        box: 'Pay even what is open already',
+      },
+    ]
+    for (const [n, { place, cause, box }] of forms.entries()) {
+      const before = sent()
+      await open(place)
+      await preview()
+      expect(await page.getByRole('alert').textContent()).to.match(cause)
+      expect([sent(), await countReleased()]).to.deep.equal([before, 2 + n])
+      await page.getByLabel(box).check()
+      await pass(/Release the next milestone of project .“A dyke”. \(#0\)/)
+      expect([sent(), await countReleased()]).to.deep.equal([before + 1, 3 + n])
+    }
   })
 
   it('announce a recovery of the quorum, and let a member answer', async () => {
