@@ -2,6 +2,7 @@
 import { advanceCase, caseStepOf } from '@nexus/governance/grievance/actions/advance'
 import { apologise, proceedAgainstComponent, proveCorrection } from '@nexus/governance/grievance/actions/orders'
 import { answerCase, appealCase, takeOverCase, withdrawCase } from '@nexus/governance/grievance/actions/parties'
+import { useRef } from 'react'
 import { type Address, isAddressEqual } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'
 import { usePlanner } from '../actions/calls.ts'
@@ -29,6 +30,10 @@ export function Steps({ complaint, account, changed }: StepsProps) {
   const { view, isDue, progress, round, appealAssets, asset } = complaint
   const { caseId, state, instance, deadline, complainant, filer, respondent } = view
   const given = { caseId: `${caseId}` }
+  const isAppealable = state === 'appealable'
+  /** The appeal's dialog stays once the case has moved on, with its result. */
+  const wasAppealable = useRef(false)
+  wasAppealable.current ||= isAppealable
   if (state === 'closed' || state === 'none')
     return <Orders complaint={complaint} account={account} changed={changed} />
   if (isDue)
@@ -63,10 +68,10 @@ export function Steps({ complaint, account, changed }: StepsProps) {
         </section>
       )}
       {state === 'answering' && (!account || is(respondent)) && <Answer complaint={complaint} changed={changed} />}
-      {state === 'appealable' && canSend && (
+      {wasAppealable.current && canSend && (
         <section>
-          <p>{say('appeal.text', { amount })}</p>
-          <ActionButton action={appealCase} given={given} changed={changed} />
+          {isAppealable && <p>{say('appeal.text', { amount })}</p>}
+          <ActionButton action={appealCase} given={given} isOffered={isAppealable} changed={changed} />
         </section>
       )}
       {isEarly && (is(complainant) || (is(filer) && !view.takenOver)) && (

@@ -20,7 +20,9 @@ import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, string
 import { OWN_KEY, signed, unpacked } from '../../contracts/grievance/beacon.ts'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
+import { confirmReview, reviewOf } from '../../dapp/support/review.ts'
 import { anchorCall } from '../../services/cli/anchor-report.ts'
+import { eventually } from '../../support/process.ts'
 
 const DAY = 86_400
 const USD = 10n ** 6n
@@ -601,6 +603,55 @@ describe('complaints and hearings, in the browser', function () {
     await act(insurer, 'apologise', { caseId, text: 'Sorry', uri: 'https://example.org/sorry' })
     await site.clock.moveTo(correct)
     expect(await dutiesOf(insurer, page)).to.deep.equal({})
+  })
+
+  it('take an appeal that can only cancel her award once the complainant has ticked the box', async () => {
+    const snapshot = await site.rpc.request('evm_snapshot') // the next test needs every case closed
+    // She is one of the eight arbiters, so the two panels lack one.
+    const filing = { respondent: insurer.address, complainant: keeper.address, claimHash: hash('few') }
+    await act(keeper, 'file', {
+      ...filing,
+      compensation: '400 nxUSD',
+      subjectKind: 'aep',
+      subjectId: await anchorPack(),
+    })
+    const id = await site.rpc.client.readContract({ ...court.rail, functionName: 'caseCount' })
+    const caseId = `${id}`
+    await site.clock.moveTo((await readCase(id)).deadline)
+    await act(keeper, 'advance', { caseId })
+    await act(keeper, 'advance', { caseId, signature: await reachDraw((await readCase(id)).drawBlock) })
+    const sealed = { caseId, reasonsHash: hash('reasons'), salt: hash('salt') }
+    const panel = await panelOf(id)
+    for (const one of panel) await act(one, 'commit', { ...sealed, outcome: 'upheld', quarters: '2' })
+    for (const one of panel) await act(one, 'reveal', { ...sealed, ruling: `${0b010_1}` })
+    await act(keeper, 'advance', { caseId })
+    const [ruled, held] = [await readCase(id), await site.balance(keeper.address)]
+
+    const { page, wallet } = await site.newDevice(keeper)
+    shown = page
+    await page.goto(`${site.siteUrl}/#/complaint/${id}`)
+    await button(page, 'Appeal').click()
+    const dialog = page.getByRole('dialog')
+    const box = dialog.getByLabel('Appeal, although I can lose what I was awarded')
+    await button(dialog, 'Continue with Test Wallet').waitFor()
+    expect(await box.count(), 'the box, before its refusal').to.equal(0)
+    await confirm(page)
+    expect(await dialog.getByRole('alert').textContent()).to.match(
+      /too few arbiters to hear your appeal\..* can cancel what you were awarded\..* To go on anyway, tick/,
+    )
+    expect(wallet.asked).not.to.include('eth_sendTransaction')
+    expect(await readCase(id)).to.deep.equal(ruled)
+
+    await box.check()
+    await confirm(page)
+    await reviewOf(page).getByText('There are too few arbiters to hear an appeal.').waitFor()
+    await confirmReview(page)
+    await eventually('the appeal', async () => (await readCase(id)).instance === 2 || undefined)
+    expect(held - (await site.balance(keeper.address)), 'the deposit of the appeal').to.equal(100n * USD)
+    await dialog.getByText('The ruling was appealed').waitFor()
+    await page.context().close()
+    shown = undefined
+    await site.rpc.request('evm_revert', snapshot)
   })
 
   it('tell of a credential that ends, and of a stake and a bond that are free', async () => {
