@@ -15,12 +15,12 @@ async function hasHearing({ client, manifest }: Suite, aepId: Hex): Promise<bool
 }
 
 /** The panel of a hearing on evidence: its draw, its arbiters' steps, their votes and reasons. Nothing without a hearing. */
-export function HearingPanel({ aepId }: { aepId: Hex }) {
+export function HearingPanel({ aepId, changed }: { aepId: Hex; changed(): void }) {
   const { data, error, pending } = useLive(`has hearing ${aepId}`, suite => hasHearing(suite, aepId))
   if (!data) return error ? pending : null
   return (
     <Suspense fallback={<Loading />}>
-      <HearingSeats aepId={aepId} />
+      <HearingSeats aepId={aepId} stepped={changed} />
     </Suspense>
   )
 }

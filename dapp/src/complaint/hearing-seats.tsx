@@ -34,7 +34,8 @@ async function readPanel(suite: Suite, aepId: Hex) {
 /** A vote counts only with its reasons. */
 const stateOf = ({ state, reasons }: HearingSeat) => (state === 'revealed' && reasons === null ? 'committed' : state)
 
-export function HearingSeats({ aepId }: { aepId: Hex }) {
+/** @param stepped is told of a draw or a count, which changes the ruling too */
+export function HearingSeats({ aepId, stepped }: { aepId: Hex; stepped(): void }) {
   const { say, locale } = useComplaintWords()
   const account = useOwnAccount()
   const { data, again: changed, pending } = useLive(`panel of hearing ${aepId}`, suite => readPanel(suite, aepId))
@@ -90,7 +91,10 @@ export function HearingSeats({ aepId }: { aepId: Hex }) {
           step={next.step}
           name={`hearing.${caseId}.${state}`}
           round={awaited?.round ?? null}
-          changed={changed}
+          changed={() => {
+            changed()
+            stepped()
+          }}
         />
       )}
     </Card>

@@ -129,7 +129,7 @@ function Measurement({ evidence, reporting, again }: MeasurementProps) {
           </Suspense>
         )}
         <Measured evidence={evidence} isDoubted={isDoubted} />
-        <HearingPanel aepId={aepId} />
+        <HearingPanel aepId={aepId} changed={changed} />
         {report && <History entries={report.history} />}
         <Revisions evidence={evidence} />
       </Split>
