@@ -123,6 +123,7 @@ describe('twenty pumps over a year, by OPC UA, Modbus and carried files', () => 
       reader.names['CONFIG'] = `operator-${n}/relayer.json`
       await follow('operator allow')
     }
+    await startServices(node, reader) // the funding asks the operators whether they measure the sites
     reader.names['POOL'] = JSON.parse(await follow('plan fund', SEND)).effects.poolId
     await node.moveTo(START - 3 * DAY)
     await follow('plan fund', SEND)
@@ -157,9 +158,8 @@ describe('twenty pumps over a year, by OPC UA, Modbus and carried files', () => 
   }
 
   it('are paid each quarter what an independent calculation says', async () => {
-    // The field runs ahead of the chain, so that the services do not idle meanwhile.
+    // The field runs ahead of the chain, so that the services need not wait for it.
     const [funder] = await Promise.all([setUp(), runYear()])
-    await startServices(node, reader)
     const funderKept = await balanceOf(funder)
     const [late = expect.fail(), failing = expect.fail()] = [PUMPS[1], PUMPS[8]]
     const expected: { paidAssets: string; results: string[] }[] = []
