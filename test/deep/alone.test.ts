@@ -90,7 +90,9 @@ describe('each system alone', () => {
       await main().getByText('For those who run the round').click()
       await club.press('Confirm a resident')
       const buffer = Buffer.from(`account,person\n${ana.address},1\n${ben.address},2\n`)
-      await main().locator('input[type=file]').setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer })
+      await main()
+        .getByLabel('Or a table of many residents')
+        .setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer })
       await club.says('Residents in this table')
       await send()
 

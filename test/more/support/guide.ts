@@ -78,7 +78,7 @@ export async function openGuide(network: Network) {
     'cover new': `--mirror ${mirror}`,
     'pool create': `${source} --yes`,
     'pool deposit': '--yes',
-    'pool guarantee': '--yes',
+    'pool list-for-compensation': '--yes',
     'pool buy': '--yes',
   }
   /** The names of the commands. */
