@@ -23,7 +23,7 @@ const READS: Record<string, string[]> = {
   'test/dapp/support/messages.ts': ['dapp/**/*.json'],
   'test/dapp/support/recorded-run.ts': ['dapp/**/!(*.md)', 'services/kit/data/*', 'test/dapp/fixture/*.br'],
   'test/project/affected.test.ts': [],
-  'test/project/architecture.test.ts': ['docs/where.md', '{contracts,dapp,deploy,oracles,services}/**/*'],
+  'test/project/architecture.test.ts': ['docs/where.md', '{contracts,dapp,deploy,oracles,services,subgraph}/**/*'],
   'test/project/docs.test.ts': ['**/*'],
   'test/project/natspec.test.ts': ['contracts/**/*'],
   'test/project/site.test.ts': ['**/*'],

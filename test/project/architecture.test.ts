@@ -136,13 +136,24 @@ describe('the map of the architecture', () => {
       expect(reachable(drawn, name), name).to.deep.equal(reachable(declared, name))
   })
 
-  it('links each function and contract to the file that defines it', () => {
-    const links = [...page.matchAll(/\[`([\w.]+)`\]\(\.\.\/([^)]+)\)/g)]
-    expect(links).to.have.length.above(40)
-    const wrong = links.filter(([, names = '', file = '']) => {
+  it('fits on three screens, and leaves the rules to the packages', () => {
+    const shown = page.replace(/\]\([^)]*\)/g, '')
+    expect(shown.split('\n')).to.have.length.below(80)
+    expect(shown).to.have.length.below(7000)
+    expect(page).not.to.include('| Rule | Owner |')
+  })
+
+  it("links each function and contract to the file that defines it, as the packages' READMEs do", () => {
+    const links = ['docs/where.md', ...folders.map(folder => `${folder}/README.md`)].flatMap(source =>
+      [...read(source).matchAll(/\[`([\w.]+)`\]\(([^)#]+\.(?:tsx?|sol))\)/g)]
+        .map(([link, names = '', target = '']) => ({ source, link, names, file: path.join(source, '..', target) }))
+        .filter(({ names, file }) => names !== path.basename(file)),
+    )
+    expect(links).to.have.length.above(150)
+    const wrong = links.filter(({ names, file }) => {
       const keyword = file.endsWith('.sol') ? '(contract|library|function)' : 'export (async )?(function\\*?|const)'
       return names.split('.').some(name => !new RegExp(`${keyword} ${name}\\b`).test(read(file)))
     })
-    expect(wrong.map(([link]) => link)).to.deep.equal([])
+    expect(wrong.map(({ source, link }) => `${source}: ${link}`)).to.deep.equal([])
   })
 })
