@@ -1,8 +1,8 @@
 /** Writes the types and the page of the declared actions, and the names that calls can use. `npm run sdk-docs` runs this too. */
 import { writeFileSync } from 'node:fs'
 import type { ActionField } from '@nexus/actions/fields'
-import { messageText } from '@nexus/actions/message'
 import { abis } from '@nexus/chain/abis'
+import { messageText } from '@nexus/kit/message'
 import type { Abi } from 'viem'
 import { multiSendAbi, safeAbi } from '../services/governance/src/safe-abi.ts'
 import { listActions } from '../services/lib/src/declared/catalogue.ts'

@@ -1,5 +1,5 @@
-import { messageText } from '@nexus/actions/message'
 import { say } from '@nexus/funding/actions/messages'
+import { messageText } from '@nexus/kit/message'
 import { expect } from 'chai'
 import { nameProjects } from '../../dapp/src/round/naming.ts'
 

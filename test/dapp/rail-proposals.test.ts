@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
-import { messageText } from '@nexus/actions/message'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { messageText } from '@nexus/kit/message'
 import { voteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
 import { listDuties } from '@nexus/lib/duties/list'
 import { accounts } from '@nexus/practice/local/accounts'

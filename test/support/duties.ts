@@ -1,6 +1,6 @@
 import { planDeclared } from '@nexus/actions/action'
 import type { Duty } from '@nexus/actions/duty'
-import { messageText } from '@nexus/actions/message'
+import { messageText } from '@nexus/kit/message'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { expect } from 'chai'
 import type { Address } from 'viem'

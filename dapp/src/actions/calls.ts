@@ -3,10 +3,9 @@ import { type ActionPlan, type ActionSigner, type DeclaredAction, planDeclared }
 import { isApproval } from '@nexus/actions/approval'
 import { checkAgain } from '@nexus/actions/check-again'
 import type { FieldTexts } from '@nexus/actions/fields'
-import { type Message, Refusal } from '@nexus/actions/message'
-import { say as sayCommon } from '@nexus/actions/messages'
 import { hashReason } from '@nexus/actions/reasons'
-import { RiskRefusal } from '@nexus/actions/risk'
+import type { Message } from '@nexus/kit/message'
+import { Refusal } from '@nexus/kit/refusal'
 import { connect } from '@nexus/lib/connect'
 import { type Address, type Hex, hexToString, stringToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
@@ -17,6 +16,7 @@ import { Refused, refusalIn } from '../wallet/refusals/refused.ts'
 import { signTyped, type Wallet } from '../wallet/send.ts'
 import type { WordedCall } from '../wallet/worded-call.ts'
 import { useWords } from '../words/words.tsx'
+import { withPageRemedies } from './remedies.ts'
 import { useSay } from './say.ts'
 import { nameSubjects } from './subjects.ts'
 
@@ -69,9 +69,7 @@ export function usePlanner() {
     async function translate(error: unknown, isReviewed = false): Promise<never> {
       if (!(error instanceof Refusal)) throw error
       const reason = await nameSubjects(suite, words, error.reason, texts['round'])
-      const box = error instanceof RiskRefusal && onRisk && action.fields[error.risk]?.label
-      if (box) onRisk(error.risk)
-      const text = say(box ? sayCommon('tickRisk', { reason, box }) : reason)
+      const text = say(withPageRemedies({ reason, remedies: error.remedies }, { action, onRisk }))
       const refusal = (isReviewed || CATCH_ALLS.includes(error.reason.key)) && refusalIn(error)
       throw refusal ? new Refused(text, refusal) : new Impossible(text)
     }

@@ -1,4 +1,4 @@
-import type { Message } from '@nexus/actions/message'
+import type { Message } from '@nexus/kit/message'
 import { useSay } from './say.ts'
 import './actions.css'
 

@@ -1,6 +1,7 @@
 /** Renders the messages of declared actions and duties in the reader's language. English comes with each message. */
-import type { Message, MessageValue } from '@nexus/actions/message'
+
 import { isName } from '@nexus/actions/names'
+import type { Message, MessageValue } from '@nexus/kit/message'
 import { useSuite } from '../chain/suite.tsx'
 import { useNaming } from '../ui/address-book.ts'
 import { exactDuration } from '../words/exact-duration.ts'

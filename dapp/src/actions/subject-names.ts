@@ -1,11 +1,12 @@
 /** Reads the names of what sentences give by number or ID. Strangers choose most names, so the number or the ID stays beside each. */
-import { messageText } from '@nexus/actions/message'
+
 import { nameValue } from '@nexus/actions/names'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readRound } from '@nexus/funding/chain/round'
 import { readTerms } from '@nexus/funding/chain/terms'
 import { listRails } from '@nexus/governance/rail/list'
 import { readSeat } from '@nexus/governance/seats'
+import { messageText } from '@nexus/kit/message'
 import type { Address, Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { readingName, readingValue } from '../evidence/reading-text.ts'

@@ -1,6 +1,7 @@
 /** Commands take numbers and IDs, so sentences have those. People on a page know rails, seats, projects, pools and readings by their names. */
-import type { Message, MessageValue } from '@nexus/actions/message'
+
 import { replaceValues } from '@nexus/actions/names'
+import type { Message, MessageValue } from '@nexus/kit/message'
 import { type Address, isAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { keepOnce } from '../ui/read.ts'

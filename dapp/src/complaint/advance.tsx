@@ -1,7 +1,7 @@
 import type { DeclaredAction } from '@nexus/actions/action'
 import type { FieldTexts } from '@nexus/actions/fields'
-import type { Message } from '@nexus/actions/message'
 import { roundField, roundUrl } from '@nexus/governance/grievance/actions/advance'
+import type { Message } from '@nexus/kit/message'
 import { usePlanner } from '../actions/calls.ts'
 import { Control } from '../actions/controls.tsx'
 import { useSay } from '../actions/say.ts'

@@ -1,7 +1,7 @@
 import type { Duty } from '@nexus/actions/duty'
-import type { Message } from '@nexus/actions/message'
 import { replaceValues } from '@nexus/actions/names'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Message } from '@nexus/kit/message'
 import { kindOf } from '@nexus/lib/duties/kinds'
 import { Banknote, Flag, type IconNode, Inbox, Landmark, Lock, Scale, Sprout, Umbrella, Users } from 'lucide'
 import type { Address, Hex } from 'viem'

@@ -1,7 +1,7 @@
 /** On a page, people know a project by its name alone. So a confirmation has that name in quotes, beside the account that is paid. */
 import type { DeclaredAction } from '@nexus/actions/action'
-import type { Message } from '@nexus/actions/message'
 import { nameValue, replaceValues } from '@nexus/actions/names'
+import type { Message } from '@nexus/kit/message'
 import type { Names } from './names.ts'
 
 /** Null for a project whose name cannot be read. It keeps its number. */

@@ -1,6 +1,6 @@
 import { planDeclared } from '@nexus/actions/action'
-import { Refusal } from '@nexus/actions/message'
 import { proveIndexOfZip } from '@nexus/evidence/aep/index-proof'
+import { Refusal } from '@nexus/kit/refusal'
 import { connect } from '@nexus/lib/connect'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import { accuse } from '@nexus/staking/proofs/accuse'

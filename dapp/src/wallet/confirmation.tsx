@@ -1,5 +1,5 @@
 /** The calls that a wallet is asked for, in words. The review shows them first, and the form while they are on their way. */
-import type { Message } from '@nexus/actions/message'
+import type { Message } from '@nexus/kit/message'
 import type { Address } from 'viem'
 import { Said } from '../actions/said.tsx'
 import { useSuite } from '../chain/suite.tsx'

@@ -1,5 +1,5 @@
 /** What the confirmation says of calls that only the pages plan, and that `describe.ts` does not decode. */
-import { defineMessages } from '@nexus/actions/message'
+import { defineMessages } from '@nexus/kit/message'
 
 export const sentenceOf = defineMessages('wallet', {
   stopAgent: 'Stop the agent: it can buy nothing more for you',

@@ -1,5 +1,5 @@
-import type { Message } from '@nexus/actions/message'
 import { isFalseAnswer } from '@nexus/chain/token'
+import type { Message } from '@nexus/kit/message'
 import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import type { Abi, Address, EIP1193Provider, Hex, TransactionReceipt } from 'viem'
 import { encodeFunctionData, numberToHex } from 'viem'

@@ -1,5 +1,5 @@
 import type { Unit } from '@nexus/actions/asset'
-import type { Message } from '@nexus/actions/message'
+import type { Message } from '@nexus/kit/message'
 import type { Address } from 'viem'
 
 /** One row of a confirmation or a result. It is plain JSON, so that the browser can keep it. */

@@ -1,5 +1,5 @@
 /** No wallet is asked for a call that the confirmation cannot put into words. */
-import type { Message } from '@nexus/actions/message'
+import type { Message } from '@nexus/kit/message'
 import type { Call } from './send.ts'
 
 declare const isDecoded: unique symbol

@@ -1,10 +1,12 @@
 /** An action that a person takes, declared once. Its command, its form and its confirmation come from the declaration. */
+
+import { amountValue, type Message, messageText } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address, Hex, TypedDataDefinition } from 'viem'
 import { type Payment, paymentOf } from './approval.ts'
 import { planChecked } from './check-again.ts'
 import { type ActionFields, type ActionInput, type FieldTexts, parseFields } from './fields.ts'
-import { amountValue, type Message, messageText, refusal } from './message.ts'
 import { say } from './messages.ts'
 import type { PlannedCall } from './planned-call.ts'
 import { withChainErrors } from './reading.ts'

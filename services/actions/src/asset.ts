@@ -1,5 +1,6 @@
-import { findTwoReadings, scaleDecimal, spellDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { findTwoReadings, scaleDecimal, spellDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { amountText, type Unit } from '@nexus/kit/message'
 import { type Address, erc20Abi, getAddress, isAddress, isAddressEqual } from 'viem'
 import { type Readable, withChainErrors } from './reading.ts'
 
@@ -9,8 +10,7 @@ export interface Asset {
   decimals: number
 }
 
-/** The unit of an amount. */
-export type Unit = Pick<Asset, 'symbol' | 'decimals'>
+export { amountText, type Unit }
 
 /** The manifest names the tokens of the suite. Of others, we show the symbol that they give themselves if it is plain text. */
 export async function assetAt(
@@ -61,9 +61,6 @@ export const readBalance = ({ client }: Pick<Readable, 'client'>, token: Address
   withChainErrors(() =>
     client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] }),
   )
-
-export const amountText = (assets: bigint, { symbol, decimals }: Unit): string =>
-  `${trimDecimal(unscaleDecimal(assets, decimals))} ${symbol}`
 
 /** An amount for a command that somebody will run. Unlike `amountText`, it never looks like thousands. */
 export const amountArgument = (assets: bigint, { symbol, decimals }: Unit): string =>

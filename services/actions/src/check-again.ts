@@ -1,7 +1,8 @@
 /** The chain moves on while a person reads a confirmation. So a plan is made a second time before its calls are sent. */
+
+import { tooEarly } from '@nexus/kit/refusal'
 import { encodeFunctionData } from 'viem'
 import { isApproval } from './approval.ts'
-import { tooEarly } from './message.ts'
 import { say } from './messages.ts'
 import type { PlannedCall } from './planned-call.ts'
 

@@ -1,9 +1,10 @@
 /** What waits for an account. Each domain finds its own duties, and the SDK joins them into one list. */
+
+import type { Message } from '@nexus/kit/message'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address, Hex } from 'viem'
 import type { DeclaredAction } from './action.ts'
-import type { Message } from './message.ts'
 
 export type DutyRole =
   'seat' | 'admin' | 'member' | 'operator' | 'arbiter' | 'party' | 'reviewer' | 'clerk' | 'officer' | 'holder'

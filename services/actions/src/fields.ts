@@ -1,9 +1,11 @@
 /** The fields of a declared action. A command line, a form and a duty all give them as text, which is parsed here. */
+
+import type { Message } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, getAddress, type Hex, isAddress, isHash, zeroAddress } from 'viem'
 import { type Asset, parseAmount } from './asset.ts'
-import { type Message, refusal } from './message.ts'
 import { say } from './messages.ts'
 
 /** The fields of an action as they were typed, by name. An empty text is a field left out. */

@@ -1,7 +1,7 @@
 /** A round lapses only when its `results` says so, and anybody can name any contract there. Such a contract can lock the round's money. */
 import type { Posting } from '@nexus/chain/teller-results'
+import { refusal } from '@nexus/kit/refusal'
 import { type Address, isAddressEqual, type PublicClient, zeroAddress } from 'viem'
-import { refusal } from './message.ts'
 import { say } from './messages.ts'
 import { isTellerResults, readClaimedPosting } from './posting.ts'
 import { hasOverlongTimes, requireLimitedTimes, type Times } from './posting-times.ts'

@@ -1,4 +1,4 @@
-import { defineMessages } from './message.ts'
+import { defineMessages } from '@nexus/kit/message'
 
 export const say = defineMessages('common', {
   missing: '{field}: this is required.',

@@ -1,6 +1,7 @@
 /** Names in messages. Anybody can give a rail or a project any name, so it stands in quotes, and its number stays in the data. */
+
+import type { Message, MessageValue } from '@nexus/kit/message'
 import { printable } from '@nexus/kit/printable'
-import type { Message, MessageValue } from './message.ts'
 import { say } from './messages.ts'
 
 const MAX_LENGTH = 60

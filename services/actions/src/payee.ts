@@ -1,6 +1,7 @@
 /** People paste a token's address in place of a person's, and no token gives back what is paid to its own contract. */
+
+import { refusal } from '@nexus/kit/refusal'
 import type { Address } from 'viem'
-import { refusal } from './message.ts'
 import { say } from './messages.ts'
 
 /**

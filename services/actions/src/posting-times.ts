@@ -1,7 +1,7 @@
 /** TellerResults takes any times, and a round cannot lapse while its teller has time left. So the limit is kept here. */
 import type { Posting } from '@nexus/chain/teller-results'
+import { refusal } from '@nexus/kit/refusal'
 import { DAY } from '@nexus/kit/time'
-import { refusal } from './message.ts'
 import { say } from './messages.ts'
 
 /** The most days for the teller to post, and for the guard to void a post. */

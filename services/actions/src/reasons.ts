@@ -1,10 +1,10 @@
 /** Contracts keep the hash of a reason. Its text is a public document under that hash. */
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import type { Message } from '@nexus/kit/message'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, hexToString, keccak256, stringToBytes, zeroHash } from 'viem'
 import { type ActionCall, actionCall } from './action.ts'
 import { findDocumentLog, planDocument } from './documents.ts'
-import type { Message } from './message.ts'
 import { say } from './messages.ts'
 import { type Readable, withChainErrors } from './reading.ts'
 

@@ -1,7 +1,8 @@
 /** A risk is a refusal that one field of the action lifts: a flag of the command, a box on the page, an argument in the SDK. */
-import { ExitCode } from '@nexus/kit/errors'
+
+import type { Message } from '@nexus/kit/message'
+import { Refusal } from '@nexus/kit/refusal'
 import { type ActionField, flagField } from './fields.ts'
-import { type Message, Refusal } from './message.ts'
 
 /** @param label what the person accepts, such as "Pay once more". A form shows the box only after the refusal. */
 export const riskField = (label: Message): ActionField<boolean | undefined> => ({ ...flagField(label), isRisk: true })
@@ -12,7 +13,7 @@ export class RiskRefusal extends Refusal {
   readonly risk: string
 
   constructor(risk: string, code: string, reason: Message, details: Record<string, unknown>) {
-    super(ExitCode.input, code, reason, { ...details, risk })
+    super(code, reason, { ...details, risk }, { remedies: [{ name: 'acceptRisk', value: risk }] })
     this.risk = risk
     this.message = `${this.message} To go on anyway, pass \`${risk}: true\`.`
   }

@@ -1,6 +1,6 @@
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { accountOf } from '@nexus/kit/tables/account'
 import { type ListOptions, openList } from '@nexus/kit/tables/list'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'
 import type { Address } from 'viem'
 import { createDuplicateCheck } from './residents/duplicates.ts'

@@ -28,7 +28,7 @@ export function refusalOf(work: () => unknown): { code: string; line: number | n
   try {
     work()
   } catch (error) {
-    if (error instanceof Error && error.name === 'Refusal' && 'code' in error && 'line' in error)
+    if (error instanceof Error && 'code' in error && 'line' in error)
       return { code: String(error.code), line: error.line as number | null }
     throw error
   }

@@ -1,5 +1,5 @@
-import { defineMessages, messageText } from '@nexus/actions/message'
 import { nameValue, withoutNames } from '@nexus/actions/names'
+import { defineMessages, messageText } from '@nexus/kit/message'
 import { expect } from 'chai'
 
 const say = defineMessages('test', { vote: 'Vote in rail {rail}.', about: '{task} Now.' })

@@ -1,7 +1,7 @@
-import { messageText } from '@nexus/actions/message'
 import { maxLossOf } from '@nexus/governance/disputes/claims'
 import { listCoversOfPack } from '@nexus/governance/disputes/covers'
 import { describePayout, listPayoutsAtStake, readSignedPayout } from '@nexus/governance/disputes/payouts'
+import { messageText } from '@nexus/kit/message'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'

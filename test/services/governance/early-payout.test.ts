@@ -1,5 +1,5 @@
-import { messageText } from '@nexus/actions/message'
 import { findSeatDuties } from '@nexus/governance/disputes/duties/seat'
+import { messageText } from '@nexus/kit/message'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { expect } from 'chai'

@@ -92,7 +92,7 @@ describe('The reader of tables that are no evidence', () => {
           } catch (error) {
             outcomes.add(error instanceof Error ? error.name : 'no error')
           }
-    expect([...outcomes]).to.have.members(['Refusal', '90000\t2024-01-01'])
+    expect([...outcomes]).to.have.members(['NexusError', 'Refusal', '90000\t2024-01-01'])
   })
 
   it('refuses archives that are damaged, or hold more than they say', () => {

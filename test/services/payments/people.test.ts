@@ -1,4 +1,4 @@
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { Refusal } from '@nexus/kit/refusal'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { readPeople } from '@nexus/payments/people/lists/people'
 import { expect } from 'chai'

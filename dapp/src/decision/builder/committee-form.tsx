@@ -1,4 +1,3 @@
-import { Refusal } from '@nexus/actions/message'
 import {
   type Candidate,
   type CommitteeChoices,
@@ -7,6 +6,7 @@ import {
 } from '@nexus/governance/committee/next'
 import type { DecisionAction } from '@nexus/governance/nvm/actions'
 import { printable } from '@nexus/kit/printable'
+import { Refusal } from '@nexus/kit/refusal'
 import { useState } from 'react'
 import { useSay } from '../../actions/say.ts'
 import type { Suite } from '../../chain/open.ts'

@@ -1,7 +1,7 @@
-import { amountValue } from '@nexus/actions/message'
 import { leaveCalls, sharesFor, withdrawCalls } from '@nexus/cover/legacy/pool/calls'
 import { type Holding, holdingsOf, type PoolView, readyAssets } from '@nexus/cover/legacy/pool/read'
 import { sumAssets } from '@nexus/kit/bigint'
+import { amountValue } from '@nexus/kit/message'
 import { useState } from 'react'
 import type { Address } from 'viem'
 import { transfersIn } from '../../chain/moved.ts'

@@ -1,7 +1,8 @@
 /** Plans the match of a new round, and the deployment of its teller's contract. */
-import { Refusal } from '@nexus/actions/message'
+
 import { say } from '@nexus/funding/actions/messages'
 import { type CocmChoice, chooseMatch } from '@nexus/funding/actions/powers'
+import { Refusal } from '@nexus/kit/refusal'
 import type { useSay } from '../../actions/say.ts'
 import type { Suite } from '../../chain/open.ts'
 import type { Typed } from '../../ui/form.tsx'

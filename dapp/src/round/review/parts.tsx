@@ -1,6 +1,7 @@
 /** What the reviewer's dialogs for lists share: the opened table, and the rows that cannot be done. */
-import type { Message } from '@nexus/actions/message'
+
 import type { RowProblem } from '@nexus/funding/review/batches'
+import type { Message } from '@nexus/kit/message'
 import type { ListOptions } from '@nexus/kit/tables/list'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { concat, keccak256, stringToBytes } from 'viem'

@@ -1,5 +1,5 @@
-import { messageText } from '@nexus/actions/message'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { messageText } from '@nexus/kit/message'
 import { kindOf } from '@nexus/lib/duties/kinds'
 import { listDuties } from '@nexus/lib/duties/list'
 import { planDuty } from '@nexus/lib/duties/plan'

@@ -1,6 +1,7 @@
 /** What the commands of complaints add to their declared actions. */
-import type { Refusal } from '@nexus/actions/message'
+
 import { caseStanding } from '@nexus/governance/grievance/case'
+import type { Refusal } from '@nexus/kit/refusal'
 import type { Shown } from '../shared/declared.ts'
 import type { ConsentOptions, Deps } from '../shared/write.ts'
 import { caseArgument, planOnCase } from './options.ts'

@@ -4,7 +4,6 @@
  */
 
 import * as assets from '@nexus/actions/asset'
-import { type Message, type MessageValue, messageText } from '@nexus/actions/message'
 import { withoutNames } from '@nexus/actions/names'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { describeBacktest } from '@nexus/cover/backtest/documents/json'
@@ -33,6 +32,7 @@ import * as rules from '@nexus/governance/nvm/rule-text'
 import type { RailProposalDescription } from '@nexus/governance/rail/describe'
 import * as recovery from '@nexus/governance/rail/recovery'
 import * as decimal from '@nexus/kit/decimal'
+import { type Message, type MessageValue, messageText, UNTRANSLATED } from '@nexus/kit/message'
 import * as time from '@nexus/kit/time'
 import type { DutyDescription } from '@nexus/lib/duties/describe'
 import { commandOf } from '@nexus/lib/duties/text'
@@ -212,6 +212,7 @@ export function markMessage(manifest: Manifest, named: Message): Own | OthersWor
   function isOwn(value: MessageValue): boolean {
     if (typeof value !== 'object') return true
     if ('unit' in value) return Object.hasOwn(manifest.assets, value.unit.symbol)
+    if ('key' in value && value.key === UNTRANSLATED) return false
     return !('values' in value) || Object.values(value.values).every(isOwn)
   }
   return isOwn(message) ? vouch(messageText(message)) : othersName(messageText(message))

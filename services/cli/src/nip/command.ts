@@ -1,4 +1,3 @@
-import type { Refusal } from '@nexus/actions/message'
 import { commentOnNip, submitNip, withdrawNip } from '@nexus/governance/nips/actions'
 import { readInstalledStandards } from '@nexus/governance/nips/installed'
 import {
@@ -10,6 +9,7 @@ import {
 } from '@nexus/governance/nips/plan'
 import { findNip, listSubmissions, REVIEW_SECONDS } from '@nexus/governance/nips/read'
 import { inputError } from '@nexus/kit/errors'
+import type { Refusal } from '@nexus/kit/refusal'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
 import { type Hex, sha256 } from 'viem'

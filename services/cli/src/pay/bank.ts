@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { Refusal } from '@nexus/kit/refusal'
 import { attempt, countStates } from '@nexus/payments/store/ledger'
 import { adviceIn, FILE_REJECTED, isFileRejected } from '@nexus/payments/transfers/replies/reasons'
 import { sizeOf } from '../shared/files.ts'

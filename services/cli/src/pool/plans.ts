@@ -1,7 +1,6 @@
 /** What each command that writes to a pool shows before it sends. A declared action or the SDK prepares the calls. */
 
 import { amountText, parseAmount } from '@nexus/actions/asset'
-import { messageText } from '@nexus/actions/message'
 import { readBrake } from '@nexus/cover/onchain/brake'
 import { collectFromPool, depositCapital } from '@nexus/cover/onchain/holders/declared'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
@@ -12,6 +11,7 @@ import { assetOfPool, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
 import { readLackingCapital } from '@nexus/cover/onchain/shared-limits/capital'
 import { listPoolAsAdmin } from '@nexus/governance/nvm/listing'
+import { messageText } from '@nexus/kit/message'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareAcceptPool } from '@nexus/lib/actions/accept-pool'
 import { prepareCancelCover } from '@nexus/lib/actions/cancel-cover'

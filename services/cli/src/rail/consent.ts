@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
-import { messageText } from '@nexus/actions/message'
 import { planConsent } from '@nexus/governance/rail/consent'
 import { consent as declared } from '@nexus/governance/rail/declared/consent'
+import { messageText } from '@nexus/kit/message'
 import { planAction } from '../shared/declared.ts'
 import { action } from '../shared/define.ts'
 import { flag } from '../shared/fields.ts'

@@ -2,7 +2,6 @@
 
 import { amountText } from '@nexus/actions/asset'
 import { planChecked } from '@nexus/actions/check-again'
-import { type Message, messageText } from '@nexus/actions/message'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import type { RowProblem } from '@nexus/funding/review/batches'
@@ -10,6 +9,7 @@ import { type PlannedDecision, planDecisions, planPublications } from '@nexus/fu
 import { readDecisions, readRemovals } from '@nexus/funding/review/lists'
 import { countSteps, type DonorSteps, planRemoval } from '@nexus/funding/review/removal'
 import { inputError } from '@nexus/kit/errors'
+import { type Message, messageText } from '@nexus/kit/message'
 import type { ListOptions } from '@nexus/kit/tables/list'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, getAddress, zeroAddress } from 'viem'

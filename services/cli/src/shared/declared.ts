@@ -1,8 +1,9 @@
 /** Commands that come from declared actions. The action checks and plans; the command only reads its input and shows the plan. */
 import { type ActionCall, type ActionPlan, type DeclaredAction, planParsed } from '@nexus/actions/action'
 import { type ActionField, type ActionFields, type ActionInput, parseFields, textField } from '@nexus/actions/fields'
-import { type Message, messageText, Refusal } from '@nexus/actions/message'
 import { say } from '@nexus/actions/messages'
+import { type Message, messageText } from '@nexus/kit/message'
+import { Refusal } from '@nexus/kit/refusal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, zeroAddress } from 'viem'
 import type { Definition, NoFields } from './define.ts'

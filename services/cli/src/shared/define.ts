@@ -4,12 +4,13 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { inputError } from '@nexus/kit/errors'
 import { looksLikeId } from '@nexus/kit/looks-like-id'
 import { Argument, Command, Option, type OptionValues } from 'commander'
 import { shownPath } from '../aliases.ts'
 import { withExample } from './example.ts'
 import type { Field, Fields, Input } from './fields.ts'
+import { withCommandWords } from './remedies.ts'
 import { isPayeeOrAmount, refuseSecondValue } from './repeated-options.ts'
 
 /** Builds the command for its place on the command line, such as `['pool', 'buy']`. */
@@ -44,6 +45,7 @@ export const LEGACY_HEADING = 'For earlier contracts:'
 interface Invocation {
   path: readonly string[]
   input: Record<string, unknown>
+  options?: Fields
   /** The base URL that the manifest came from. */
   publisher?: string | undefined
   /** Each writes to stderr what the user must know beside the result, unless it has done so already. */
@@ -96,30 +98,17 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
       const { input, publisher } = await withManifestFile(path, parseAll(words.filter(one => !hasName(one))), options)
       for (const one of words.filter(hasName))
         Object.assign(input, parseAll([await withIds(one, input, 'manifest' in options)]))
-      await invocation.run({ path, input, publisher, notices: [] }, async () => {
+      await invocation.run({ path, input, options, publisher, notices: [] }, async () => {
         try {
           await spec.run(input as Input<A> & Input<O>, command) // the fields have parsed it
         } catch (error) {
-          throw await withRiskFlag(error, options)
+          throw withCommandWords(error)
         } finally {
           writeNotices()
         }
       })
     })
   }
-}
-
-/** Rewords the refusal of a risk, so that it names this command's way to accept it. */
-async function withRiskFlag(error: unknown, options: Fields): Promise<unknown> {
-  if (!(error instanceof NexusError) || !('risk' in error)) return error
-  const [{ RiskRefusal }, { messageText }] = await Promise.all([
-    import('@nexus/actions/risk'),
-    import('@nexus/actions/message'),
-  ])
-  if (!(error instanceof RiskRefusal)) return error
-  const { risk, reason, code, details } = error
-  const words = risk in options ? flagName(risk) : 'set' in options && `--set ${risk}=true`
-  return inputError(code, `${messageText(reason)}${words ? ` To go on anyway, add ${words}.` : ''}`, details)
 }
 
 /** The parser gives an option to the parent if both have it, such as `--json` in `observatory init --json`. */

@@ -1,4 +1,5 @@
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { withCommandWords } from './remedies.ts'
 
 /** Errors of the system about a file or an address, in plain words, with a remedy. */
 const FILE_PROBLEMS: Record<string, string> = {
@@ -56,7 +57,7 @@ const issuesOf = (error: unknown): Issue[] | undefined => {
  * a bug.
  */
 export function explain(error: unknown): NexusError | undefined {
-  if (error instanceof NexusError) return error
+  if (error instanceof NexusError) return withCommandWords(error)
   const issues = issuesOf(error)
   if (issues) {
     const fields = issues.map(({ path, message }) => ({ path: path.join('.'), problem: message }))

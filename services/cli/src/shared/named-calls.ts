@@ -1,7 +1,6 @@
 /** Plans whose calls name their contracts as the manifest does. The NVM can decide on such calls: see `--as-calls`. */
 
 import type { ActionCall } from '@nexus/actions/action'
-import { messageText } from '@nexus/actions/message'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
@@ -12,6 +11,7 @@ import { contractNamed, contractsOf, type Named } from '@nexus/governance/contra
 import { classNeeded } from '@nexus/governance/decisions'
 import { getRequiredRole } from '@nexus/governance/required-role'
 import { inputError } from '@nexus/kit/errors'
+import { messageText } from '@nexus/kit/message'
 import { type Abi, type Address, encodeFunctionData, type Hex, isAddressEqual, slice } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { flag } from './fields.ts'

@@ -1,7 +1,7 @@
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { scale } from '../../../../oracles/shared/decimal.ts'
 import { PLACE_COLUMN } from '../../../../oracles/shared/table/places.ts'

@@ -1,6 +1,6 @@
 import { findTwoReadings } from '@nexus/kit/decimal'
+import { Refusal } from '@nexus/kit/refusal'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
-import { Refusal } from '@nexus/kit/tables/refusal'
 
 type Refuse = (problem: string) => Error
 

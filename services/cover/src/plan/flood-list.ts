@@ -1,9 +1,9 @@
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { type DateOrder, dateOf, dateOrderOf, readDate } from '@nexus/kit/tables/dates'
 import { formatDay } from '@nexus/kit/tables/days'
 import { type Dialect, plainName } from '@nexus/kit/tables/dialect'
 import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 
 const START =

@@ -1,8 +1,8 @@
 import { inputError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/refusal'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { hasExtraCells, openList, tidy } from '@nexus/kit/tables/list'
 import { decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import { textTable } from '@nexus/kit/tables/table'
 import type { YearTable } from './settings.ts'
 

@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { excerpt } from '@nexus/kit/tables/refusal'
+import { excerpt } from '@nexus/kit/refusal'
 import { z } from 'zod'
 
 export const UNDATED = 0

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises'
 import { basename, extname, join, relative } from 'node:path'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { Refusal as TableRefusal } from '@nexus/kit/tables/refusal'
+import { Refusal as TableRefusal } from '@nexus/kit/refusal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { plainName } from '../../../../oracles/shared/intake/dialect.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'

@@ -1,5 +1,5 @@
 import { NexusError } from '@nexus/kit/errors'
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { Refusal } from '@nexus/kit/refusal'
 import { readInputFile } from '../packs/input-file.ts'
 import type { FileSummary, LoggerRecord, ReadSettings } from './file-records.ts'
 import { type InstrumentTable, instrumentTable, instrumentText } from './instrument.ts'

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 import { inputError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/refusal'
 import { plainName } from '@nexus/kit/tables/dialect'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '../../../../oracles/shared/intake/table-text.ts'
 import { Refusal as SealedRefusal } from '../../../../oracles/shared/refusal.ts'
 import { isUnit, locationAbove, unitInLine, unitsAbove } from './instrument-head.ts'

@@ -1,6 +1,7 @@
 /** The city's credits in a round whose gate is a register of residents. */
 import { amountField, flagField, numberField } from '@nexus/actions/fields'
-import { amountValue, refusal } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { MAX_CREDITS, planCredits, readRoundRegister } from '../residents/credits.ts'
 import { registerCall } from '../residents/register.ts'
 import { defineRoundAction, withSentence } from './define.ts'

@@ -1,11 +1,12 @@
 /** A donation straight to a project's account, for a donor without an attestation. The round never sees it. */
 import { actionCall, inOrder } from '@nexus/actions/action'
 import { requireCaughtUp } from '@nexus/actions/caught-up'
-import { amountValue, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { requireRiskAccepted, riskField } from '@nexus/actions/risk'
 import { transferCall } from '@nexus/chain/token'
+import { amountValue } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, isAddressEqual } from 'viem'
 import { readAdmission } from '../chain/admission.ts'

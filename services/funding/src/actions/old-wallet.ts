@@ -1,7 +1,8 @@
 /** What a donor takes back goes to the wallet that paid it. After she has replaced a lost wallet, that money would be lost too. */
-import { amountValue } from '@nexus/actions/message'
+
 import type { Readable } from '@nexus/actions/reading'
 import { requireRiskAccepted } from '@nexus/actions/risk'
+import { amountValue } from '@nexus/kit/message'
 import type { OwedToPayer } from '../chain/changes.ts'
 import { personAt } from '../chain/person.ts'
 import { getToken, type RoundTokens } from '../chain/tokens.ts'

@@ -1,10 +1,11 @@
 /** The teller's post of a COCM round's match, and the guard's veto of it. */
 import { type ActionContext, actionCall } from '@nexus/actions/action'
 import { hashField, optionalField, textField } from '@nexus/actions/fields'
-import { amountValue, type Message, refusal } from '@nexus/actions/message'
 import { withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
+import { amountValue, type Message } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import type { Address } from 'viem'
 import { roundsOn } from '../chain/network.ts'
 import { readRound } from '../chain/round.ts'

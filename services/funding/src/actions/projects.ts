@@ -1,12 +1,12 @@
 /** Applications, their review, and who is paid for a project. */
 import { type ActionCall, type ActionContext, actionCall } from '@nexus/actions/action'
 import { addressField, hashField, textField } from '@nexus/actions/fields'
-import { refusal } from '@nexus/actions/message'
 import { nameValue } from '@nexus/actions/names'
 import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
 import { withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { refusal } from '@nexus/kit/refusal'
 import type { Address, Hex } from 'viem'
 import { MAX_PROJECT_TEXT, publishProjectText } from '../chain/dossier.ts'
 import { roundsOn } from '../chain/network.ts'

@@ -1,6 +1,8 @@
 /** Words for the errors of the rounds' contracts and planners. */
-import { type Message, Refusal } from '@nexus/actions/message'
+
 import { ExitCode, NexusError } from '@nexus/kit/errors'
+import type { Message } from '@nexus/kit/message'
+import { Refusal } from '@nexus/kit/refusal'
 import type { Address } from 'viem'
 import { say } from './messages.ts'
 
@@ -96,5 +98,5 @@ export function explainRefusal(error: unknown): unknown {
   const reason = explain(error)
   const passes = error.code === 'lookup-failed' || WAITS.includes(`${error.details['reason']}`)
   const exitCode = passes ? ExitCode.tryAgain : ExitCode.input
-  return reason ? new Refusal(exitCode, error.code, reason, error.details) : error
+  return reason ? new Refusal(error.code, reason, error.details, { exitCode }) : error
 }

@@ -1,7 +1,8 @@
 /** The history of an application, and of the project that it became. */
-import { amountValue, type Message } from '@nexus/actions/message'
+
 import type { Readable } from '@nexus/actions/reading'
 import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
+import { amountValue, type Message } from '@nexus/kit/message'
 import { blockTimes } from '@nexus/runtime/chain/reader'
 import { type Address, type Hex, zeroHash } from 'viem'
 import { say } from '../actions/messages.ts'

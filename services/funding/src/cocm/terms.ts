@@ -1,7 +1,6 @@
 /** The terms of a new COCM round: its teller, its guard and their times. Every way to open one checks them here. */
 
 import { canProposerCancelLate, readCancelRules } from '@nexus/actions/earlier-governor'
-import { type Message, refusal } from '@nexus/actions/message'
 import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
@@ -10,6 +9,8 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { listRailFactories } from '@nexus/chain/generations'
 import { type Posting, placeTellerResults } from '@nexus/chain/teller-results'
+import type { Message } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { DAY } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, isAddressEqual, zeroAddress } from 'viem'

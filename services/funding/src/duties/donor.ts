@@ -1,6 +1,6 @@
 /** What waits for a donor, and for anybody whose payment failed. */
 import type { Duty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
 import { isAddressEqual, zeroAddress } from 'viem'
 import { say } from '../actions/messages.ts'
 import { findAttestation } from '../chain/gate.ts'

@@ -1,6 +1,7 @@
 /** One resident's number is often typed with and without its hyphens. Pseudonyms follow from the spelling, so she would count twice. */
+
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { type ListOptions, printWarning } from '@nexus/kit/tables/list'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 
 interface Entry {
   /** As `plainPerson` spells it. */

@@ -1,5 +1,5 @@
+import { Refusal } from '@nexus/kit/refusal'
 import { type ListOptions, openList } from '@nexus/kit/tables/list'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import { COLUMNS, MAX_RESIDENTS, plainPerson } from '../residents.ts'
 import { createDuplicateCheck } from './duplicates.ts'
 

@@ -1,7 +1,7 @@
 /** What the reviewer's lists share: their size in one transaction, and how they name a row that cannot be done. */
 import type { ActionCall } from '@nexus/actions/action'
-import type { Message } from '@nexus/actions/message'
 import { aggregateCalls } from '@nexus/actions/multicall3'
+import type { Message } from '@nexus/kit/message'
 import type { Address } from 'viem'
 
 /** A Safe sends a whole plan as one transaction, which may use 16.7 million gas. No step needs more than 125,000. */

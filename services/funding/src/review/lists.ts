@@ -1,9 +1,10 @@
 /** Reads the reviewer's two lists from spreadsheets: decisions on applications, and donors to remove. */
+
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { accountOf } from '@nexus/kit/tables/account'
 import { columnName } from '@nexus/kit/tables/header'
 import { labelOf } from '@nexus/kit/tables/header-words'
 import { hasExtraCells, type ListOptions, openList } from '@nexus/kit/tables/list'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'
 import { isNo, isYes } from '@nexus/kit/tables/status-words'
 import { plainWords, wordSet } from '@nexus/kit/tables/words'

@@ -3,11 +3,11 @@
  * refunded. Only the steps that are due and not done are planned, so the same list serves for each of them.
  */
 import type { ActionCall } from '@nexus/actions/action'
-import { amountValue, type Message } from '@nexus/actions/message'
 import { canAggregate, hasMulticall3 } from '@nexus/actions/multicall3'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { amountValue, type Message } from '@nexus/kit/message'
 import { type Abi, type Address, getAbiItem, type Hex, isAddressEqual } from 'viem'
 import { onRound } from '../actions/define.ts'
 import { roundErrorsAbi } from '../actions/errors.ts'

@@ -2,7 +2,7 @@
 
 import { type ActionContext, actionCall, defineAction } from '@nexus/actions/action'
 import { addressesField, hashField, optionalField, reasonField, timeField } from '@nexus/actions/fields'
-import { refusal, tooEarly } from '@nexus/actions/message'
+import { refusal, tooEarly } from '@nexus/kit/refusal'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import { say } from '@nexus/staking/operator-bonds/messages'
 import { operatorField } from '@nexus/staking/operator-bonds/operator-field'

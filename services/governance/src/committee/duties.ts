@@ -1,8 +1,8 @@
 /** What waits until a committee has its successor. */
 
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { amountValue } from '@nexus/kit/message'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events/read'
 import { MIN_OPERATORS } from '@nexus/runtime/network/committee'

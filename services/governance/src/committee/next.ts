@@ -1,8 +1,8 @@
 /** Who can be in the next committee, and the call that names it. */
 
-import { refusal } from '@nexus/actions/message'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { refusal } from '@nexus/kit/refusal'
 import { committeeOf, MAX_OPERATORS, MIN_OPERATORS } from '@nexus/runtime/network/committee'
 import { readCards } from '@nexus/staking/committee/cards'
 import { readIdleOperators } from '@nexus/staking/committee/idle'

@@ -1,6 +1,6 @@
 /** Joins the duties of the staking package with the decisions on committees, which need the NVM. */
 import { type Duty, type DutyArea, type DutyContext, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
 import { publishCard } from '@nexus/staking/committee/cards'
 import { fundBudget } from '@nexus/staking/fees/actions'
 import { feeDutyKinds, findBudgetDuties, findFeeDuties } from '@nexus/staking/fees/fee-duties'

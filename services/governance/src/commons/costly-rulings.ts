@@ -1,7 +1,7 @@
 /** Rulings on complaints that a respondent's bond does not cover. The commons would pay the rest, so the seats watch them. */
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
 import { unlessRefused } from '@nexus/actions/unless-refused'
+import { amountValue } from '@nexus/kit/message'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { readEvents } from '@nexus/runtime/events/read'
 import { readGrievanceToken, viewBond, viewReserved } from '../grievance/accounts.ts'

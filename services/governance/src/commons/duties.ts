@@ -1,6 +1,6 @@
 /** Money that waits in the commons for a recipient or a beneficiary. */
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, isAddressEqual } from 'viem'
 import { say } from '../nvm/messages.ts'

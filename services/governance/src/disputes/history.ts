@@ -1,12 +1,12 @@
 /** Who objected to a pack and who ruled on it, when, and why. */
 
 import { assetAt } from '@nexus/actions/asset'
-import { amountValue, type Message } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
 import { type HistoryEntry, hashReason, readReasons, withReasons } from '@nexus/actions/reasons'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { hearingStateOf } from '@nexus/chain/states'
+import { amountValue, type Message } from '@nexus/kit/message'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain/reader'
 import { readEvents } from '@nexus/runtime/events/read'
 import { readBondTerms } from '@nexus/staking/operator-bonds/terms'

@@ -1,4 +1,4 @@
-import { defineMessages } from '@nexus/actions/message'
+import { defineMessages } from '@nexus/kit/message'
 
 export const say = defineMessages('dispute', {
   area: 'the disputes of evidence',

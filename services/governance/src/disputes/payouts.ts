@@ -1,7 +1,7 @@
 /** What holders get if a disputed reading stands, or on another value. Duties, commands and pages all say it in these words. */
 import type { Asset } from '@nexus/actions/asset'
-import { amountValue, type Message } from '@nexus/actions/message'
 import { payoutIf, readWhatIf, type WhatIf } from '@nexus/cover/onchain/pools/what-if'
+import { amountValue, type Message } from '@nexus/kit/message'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Hex, isAddressEqual } from 'viem'

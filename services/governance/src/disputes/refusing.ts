@@ -1,6 +1,7 @@
-import { type Message, Refusal } from '@nexus/actions/message'
 import { withChainErrors } from '@nexus/actions/reading'
 import { NexusError } from '@nexus/kit/errors'
+import type { Message } from '@nexus/kit/message'
+import { Refusal } from '@nexus/kit/refusal'
 import { say } from './messages.ts'
 
 /** These checks name commands in English. A page needs the same refusal as a message. */
@@ -29,7 +30,7 @@ export async function refusing<T>(check: () => Promise<T>, others: Readonly<Reco
     const known = error.details['shortage'] ? say('fewArbiters') : (others[error.code] ?? messages[error.code])
     const message = isDisputed ? say('alreadyDisputed') : known
     if (!message) throw error
-    const refusal = new Refusal(error.exitCode, error.code, message, error.details)
+    const refusal = new Refusal(error.code, message, error.details, { exitCode: error.exitCode })
     // They name the state and the deadline, whereas those of a revert name only the contract's error.
     if (!(error instanceof Refusal) && error.code !== 'would-revert') refusal.message = error.message
     throw refusal

@@ -1,10 +1,10 @@
 /** All that those who rule, sign or object need to know about one pack. */
 
 import type { Asset } from '@nexus/actions/asset'
-import type { Message } from '@nexus/actions/message'
 import type { HistoryEntry } from '@nexus/actions/reasons'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { inputError } from '@nexus/kit/errors'
+import type { Message } from '@nexus/kit/message'
 import type { ChainReader, SmallChainReader } from '@nexus/runtime/chain/reader'
 import { forecastSlashing, type SlashingForecast } from '@nexus/staking/operator-bonds/forecast'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'

@@ -2,10 +2,11 @@
 
 import { type ActionContext, type ActionPlan, actionCall, defineAction, inOrder } from '@nexus/actions/action'
 import { addressField, choiceField, flagField, hashField, numberField, reasonField } from '@nexus/actions/fields'
-import { type Message, refusal } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { hashReason, planReason } from '@nexus/actions/reasons'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import type { Message } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Hex, isAddressEqual, slice } from 'viem'
 import { type Call, encodeCall } from '../call.ts'

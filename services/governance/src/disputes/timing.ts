@@ -1,5 +1,5 @@
 /** Until when the seats can give each ruling: a decision's delay must end before the dispute does. */
-import type { Message } from '@nexus/actions/message'
+import type { Message } from '@nexus/kit/message'
 import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, encodeFunctionData, type Hex, zeroHash } from 'viem'
 import { readDelay } from '../nvm/delay.ts'

@@ -1,8 +1,8 @@
 /** A complaint's history. It has no reasons: they concern persons, and stay hashes. */
 
 import type { Unit } from '@nexus/actions/asset'
-import { amountValue, type Message } from '@nexus/actions/message'
 import type { HistoryEntry } from '@nexus/actions/reasons'
+import { amountValue, type Message } from '@nexus/kit/message'
 import { type Address, isAddressEqual, zeroHash } from 'viem'
 import { type CaseView, outcomes } from './case.ts'
 import type { CaseTransfer } from './case-money.ts'

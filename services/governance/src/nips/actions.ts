@@ -1,7 +1,7 @@
 /** The steps of an improvement proposal. */
 import { type ActionCall, type ActionContext, actionCall, defineAction, inOrder } from '@nexus/actions/action'
 import { type ActionField, idField, optionalField, reasonField, textField, withHint } from '@nexus/actions/fields'
-import { refusal } from '@nexus/actions/message'
+import { refusal } from '@nexus/kit/refusal'
 import { type Hex, stringToBytes } from 'viem'
 import { encodeCalls } from '../calls-file.ts'
 import { contractsOf, type GovernedNetwork } from '../contracts.ts'

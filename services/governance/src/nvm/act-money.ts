@@ -1,4 +1,4 @@
-import { amountValue, type Message } from '@nexus/actions/message'
+import { amountValue, type Message } from '@nexus/kit/message'
 import type { GovernedNetwork } from '../contracts.ts'
 import type { DecodedCall } from '../decode.ts'
 import { readMoney, type Transfer } from '../money.ts'

@@ -1,5 +1,5 @@
 /** What calls do, in a few words. It needs no simulation, so lists and confirmations can afford it. */
-import type { Message } from '@nexus/actions/message'
+import type { Message } from '@nexus/kit/message'
 import type { DecodedCall } from '../decode.ts'
 import { PUBLIC_ROLE } from '../effects/names.ts'
 import { powersGiven } from '../powers/given.ts'

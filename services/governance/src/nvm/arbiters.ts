@@ -1,7 +1,7 @@
 /** The seats check who can sit on a panel: they confirm the arbiters that others accredited, or revoke them. */
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { addressesField, addressField } from '@nexus/actions/fields'
-import { refusal } from '@nexus/actions/message'
+import { refusal } from '@nexus/kit/refusal'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, type Hex, isAddressEqual, zeroHash } from 'viem'
 import { encodeCalls } from '../calls-file.ts'

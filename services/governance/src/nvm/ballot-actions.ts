@@ -1,9 +1,10 @@
 /** What a seat does with a decision that is open. */
 import { type ActionCall, actionCall, defineAction } from '@nexus/actions/action'
 import { type ActionField, choiceField, hashField, reasonField, textField } from '@nexus/actions/fields'
-import { type Message, refusal, tooEarly } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { hashReason, planReason } from '@nexus/actions/reasons'
+import type { Message } from '@nexus/kit/message'
+import { refusal, tooEarly } from '@nexus/kit/refusal'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import { type BallotFile, readBallot } from '../ballot-file.ts'

@@ -1,9 +1,9 @@
 import type { ActionContext } from '@nexus/actions/action'
-import type { Refusal } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { simulateCall } from '@nexus/actions/send-calls'
 import { toSender } from '@nexus/actions/sender'
 import { NexusError } from '@nexus/kit/errors'
+import type { Refusal } from '@nexus/kit/refusal'
 
 /**
  * Simulates a call that is expected to revert. The contract decides, and the refusal has both its error and words for people.

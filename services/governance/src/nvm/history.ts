@@ -1,6 +1,7 @@
 /** Who did what to a decision, when, and why. */
-import type { Message } from '@nexus/actions/message'
+
 import { type HistoryEntry, readReasons, withReasons } from '@nexus/actions/reasons'
+import type { Message } from '@nexus/kit/message'
 import type { GovernedNetwork } from '../contracts.ts'
 import type { DecisionDescription } from './describe.ts'
 import { say } from './messages.ts'

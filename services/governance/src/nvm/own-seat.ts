@@ -1,6 +1,6 @@
 /** The seat for which an account acts: as its owner by a transaction, or as its key by a signature. */
 import type { ActionContext } from '@nexus/actions/action'
-import { refusal } from '@nexus/actions/message'
+import { refusal } from '@nexus/kit/refusal'
 import { type Address, isAddressEqual } from 'viem'
 import type { DecisionView } from '../decisions.ts'
 import { readSeats, type SeatView } from '../seats.ts'

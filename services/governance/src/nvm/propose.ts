@@ -10,8 +10,8 @@ import {
   reasonField,
   textField,
 } from '@nexus/actions/fields'
-import { refusal } from '@nexus/actions/message'
 import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
+import { refusal } from '@nexus/kit/refusal'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import type { Call } from '../call.ts'

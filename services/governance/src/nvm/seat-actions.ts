@@ -2,7 +2,7 @@
 
 import { type ActionContext, actionCall, defineAction } from '@nexus/actions/action'
 import { addressField, numberField, optionalField, timeField } from '@nexus/actions/fields'
-import { refusal, tooEarly } from '@nexus/actions/message'
+import { refusal, tooEarly } from '@nexus/kit/refusal'
 import { DAY } from '@nexus/kit/time'
 import { type Address, zeroAddress } from 'viem'
 import type { GovernedNetwork } from '../contracts.ts'

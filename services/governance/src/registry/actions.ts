@@ -1,8 +1,8 @@
 /** The steps of a component that have a deadline: its case, its certificate, and the level of its feeds. */
 import { actionCall, defineAction } from '@nexus/actions/action'
 import { choiceField, flagField, hashField, textField, timeField } from '@nexus/actions/fields'
-import { refusal } from '@nexus/actions/message'
 import { hashReason, planReason } from '@nexus/actions/reasons'
+import { refusal } from '@nexus/kit/refusal'
 import { DAY } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import type { GovernedNetwork } from '../contracts.ts'

@@ -1,5 +1,5 @@
-import type { Message } from '@nexus/actions/message'
 import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
+import type { Message } from '@nexus/kit/message'
 import { textIn } from '@nexus/kit/published-text'
 import type { GovernedNetwork } from '../contracts.ts'
 import { readOpened } from '../decisions.ts'

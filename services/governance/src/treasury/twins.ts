@@ -1,6 +1,5 @@
 /** Compares the payments of a decision or a proposal with the other votes of its treasury. The rule is in `@nexus/actions/twins`. */
 import { requireCaughtUp } from '@nexus/actions/caught-up'
-import { refusal } from '@nexus/actions/message'
 import { requireNoToken } from '@nexus/actions/payee'
 import { RiskRefusal, riskField } from '@nexus/actions/risk'
 import {
@@ -12,6 +11,7 @@ import {
   namePayments,
 } from '@nexus/actions/twins'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import { refusal } from '@nexus/kit/refusal'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, isAddressEqual, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'

@@ -1,10 +1,10 @@
 /** Where seats and accounts are told of their duties: a table, or a JSON list with the same fields. */
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { withoutOptions } from '@nexus/kit/tables/answers'
 import type { Columns } from '@nexus/kit/tables/header'
 import { hasExtraCells, openList, printWarning, tidy } from '@nexus/kit/tables/list'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { decodeText } from '@nexus/kit/tables/text'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
 import { type Address, getAddress, isAddress, zeroAddress } from 'viem'

@@ -1,6 +1,6 @@
 import { validate } from 'ox/Address'
 import type { Address } from 'viem'
-import { excerpt, Refusal } from './refusal.ts'
+import { excerpt, Refusal } from '../refusal.ts'
 
 /** In small letters. Mixed letters are a checksum, which has to fit. */
 export function accountOf(text: string, line: number): Address {

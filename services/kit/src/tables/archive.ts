@@ -1,7 +1,7 @@
 /** ZIP archives as other programs write them. fflate's `unzipSync` checks no checksum, so the directory is read here. */
 import { crc32 } from 'node:zlib'
 import { inflateSync } from 'fflate'
-import { excerpt, Refusal } from './refusal.ts'
+import { excerpt, Refusal } from '../refusal.ts'
 
 /** A sheet with 400,000 people has some 40 MB. */
 const MAX_UNPACKED = 48 * 1024 * 1024

@@ -1,5 +1,5 @@
 /** Puts the problems of a list's rows into one message. */
-import { Refusal } from './refusal.ts'
+import { Refusal } from '../refusal.ts'
 
 /** So many problems come with their reason; the others with their line. */
 const MAX_REASONS = 20

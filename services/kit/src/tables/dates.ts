@@ -1,5 +1,5 @@
+import { Refusal } from '../refusal.ts'
 import { daysFromCivil, formatDay, monthIndex } from './days.ts'
-import { Refusal } from './refusal.ts'
 
 /** Which number comes first in 01/03/2023. */
 export type DateOrder = 'dmy' | 'mdy'

@@ -1,7 +1,8 @@
 /** Finds the header of a list below titles and empty rows. */
+
+import { excerpt, Refusal } from '../refusal.ts'
 import { type Dialect, plainName } from './dialect.ts'
 import { recordAt } from './records.ts'
-import { excerpt, Refusal } from './refusal.ts'
 import type { Role, RoleColumn } from './rival-columns.ts'
 
 const DELIMITERS = [',', ';', '\t', '|'] as const

@@ -1,8 +1,9 @@
 /** What can make a list's amounts a thousand times too small: a comma that splits a cell, a header in thousands, and a mark that is read wrongly. */
+
+import { excerpt, Refusal } from '../refusal.ts'
 import type { ListHeader } from './header.ts'
 import { headerWith, isRemarks, namesCount, namesMoney, namesOtherNumber } from './header-words.ts'
 import { type DecimalMark, decimalMarkOf } from './numbers.ts'
-import { excerpt, Refusal } from './refusal.ts'
 import type { EachRecord } from './table.ts'
 
 export const SPLIT_AMOUNT =

@@ -1,4 +1,6 @@
 /** Reads a list of people or accounts. Callers name their columns and check their cells. */
+
+import { excerpt, Refusal } from '../refusal.ts'
 import type { KeptAnswers, ListAnswers } from './answers.ts'
 import { type BadRow, formatLines, MAX_BAD_ROWS, refuseBadRows } from './bad-rows.ts'
 import { type Columns, findColumns, type ListHeader, listColumns, type NamedHeader, requireColumns } from './header.ts'
@@ -6,7 +8,6 @@ import { findLabels, isRemarks, labelOf } from './header-words.ts'
 import { describeHeading, followHeadings } from './headings.ts'
 import { createSplitCheck, requireWholeAmounts, SPLIT_AMOUNT } from './list-amounts.ts'
 import type { Visit } from './records.ts'
-import { excerpt, Refusal } from './refusal.ts'
 import { describeRivals, findRivals, type RoleColumn } from './rival-columns.ts'
 import { chooseSheet, type ListWarning } from './sheets.ts'
 import { createStatusCheck, type Objection } from './statuses.ts'

@@ -1,4 +1,4 @@
-import { Refusal } from './refusal.ts'
+import { Refusal } from '../refusal.ts'
 
 /** The mark before the decimals in a column of numbers. */
 export type DecimalMark = '.' | ','

@@ -1,7 +1,8 @@
 /** The one reader of CSV records. csv-parse reads them, and this file adds their lines and our messages. */
+
+import { Refusal } from '../refusal.ts'
 import { CsvError, parse } from './csv-parse.ts'
 import type { Dialect } from './dialect.ts'
-import { Refusal } from './refusal.ts'
 import { countLineFeeds } from './text.ts'
 
 /** No table needs a longer record; a longer one is an attack or no table. */

@@ -1,6 +1,7 @@
 /** Finds the unread columns that could change what a list means. Lists of headers are never complete, so the cells decide. */
+
+import { excerpt } from '../refusal.ts'
 import { headerWith, labelOf, namesCount, namesMoney, namesOtherNumber, namesText } from './header-words.ts'
-import { excerpt } from './refusal.ts'
 import { isAboutRelative, isNo, isYes } from './status-words.ts'
 import type { EachRecord } from './table.ts'
 import { isPlaceholder, latinDigits, plainWords, wordSet } from './words.ts'

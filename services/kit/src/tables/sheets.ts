@@ -1,8 +1,8 @@
 /** Chooses the sheet that has a list, and names the others. */
 import { printable } from '../printable.ts'
+import { excerpt, Refusal } from '../refusal.ts'
 import { isZip, zipNames, zipReader } from './archive.ts'
 import type { ListHeader } from './header.ts'
-import { excerpt, Refusal } from './refusal.ts'
 import { tableText } from './table-text.ts'
 import { type Sheet, workbookSheets } from './workbook.ts'
 

@@ -1,5 +1,5 @@
+import { Refusal } from '../refusal.ts'
 import { isZip } from './archive.ts'
-import { Refusal } from './refusal.ts'
 import { createDecoder, type Decode } from './text.ts'
 import { workbookText } from './workbook.ts'
 

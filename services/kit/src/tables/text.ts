@@ -1,5 +1,5 @@
 /** Turns bytes into text: UTF-8, or the encoding that the user names. No encoding is guessed. */
-import { excerpt, Refusal } from './refusal.ts'
+import { excerpt, Refusal } from '../refusal.ts'
 
 /** The encodings that a page offers. Commands and settings take every label of `TextDecoder`. */
 export const USUAL_ENCODINGS: readonly string[] = [

@@ -1,7 +1,7 @@
+import { Refusal } from '../refusal.ts'
 import { DAY } from '../time.ts'
 import { DamagedArchive, zipReader } from './archive.ts'
 import { formatDay } from './days.ts'
-import { Refusal } from './refusal.ts'
 import { attribute, elements, xmlText } from './xml.ts'
 
 /** The longest text that a sheet can become, in characters. */

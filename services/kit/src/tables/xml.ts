@@ -1,4 +1,4 @@
-import { Refusal } from './refusal.ts'
+import { Refusal } from '../refusal.ts'
 
 export interface XmlElement {
   /** The text of its start tag behind the name, such as ` r="A1" t="s"`. */

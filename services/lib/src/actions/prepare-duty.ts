@@ -1,7 +1,7 @@
 import type { Duty } from '@nexus/actions/duty'
-import { messageText } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
+import { messageText } from '@nexus/kit/message'
 import type { Client } from 'viem'
 import { planDuty } from '../duties/plan.ts'
 import type { ChainErrorCode } from '../errors.ts'

@@ -1,6 +1,6 @@
 import { planDeclared } from '@nexus/actions/action'
-import { messageText } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
+import { messageText } from '@nexus/kit/message'
 import type { Client } from 'viem'
 import type { NexusActions } from '../../generated/actions.ts'
 import type { NetworkParameters } from '../connect.ts'

@@ -1,7 +1,7 @@
 /** Duties in English, for the SDK, commands and messages. */
 import type { Duty } from '@nexus/actions/duty'
 import type { ActionField } from '@nexus/actions/fields'
-import { messageText } from '@nexus/actions/message'
+import { messageText } from '@nexus/kit/message'
 import { kindOf } from './kinds.ts'
 import type { DutyList, UnreadItem } from './list.ts'
 

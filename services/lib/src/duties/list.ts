@@ -1,6 +1,6 @@
 import type { Duty, DutyArea } from '@nexus/actions/duty'
-import { type Message, messageText } from '@nexus/actions/message'
 import { NexusError } from '@nexus/kit/errors'
+import { type Message, messageText } from '@nexus/kit/message'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { explainFailure } from '@nexus/runtime/rpc/failures'
 import { type Address, getAddress } from 'viem'

@@ -1,5 +1,5 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { Refusal } from '@nexus/kit/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { currencyDecimals, type Heard, hear, type Payment, sentRows, sourceOf } from '@nexus/payments/provider'
 import type { Store } from '@nexus/runtime/database/sqlite'

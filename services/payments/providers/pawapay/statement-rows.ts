@@ -5,12 +5,12 @@
 
 import { gunzipSync } from 'node:zlib'
 import { scaleDecimal } from '@nexus/kit/decimal'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { type DateOrder, dateOrderOf, readDate } from '@nexus/kit/tables/dates'
 import { findColumns, requireColumns } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { type MovementKind, replyText, type Statement } from '@nexus/payments/provider'
 
 export const MAX_STATEMENT_BYTES = 256 * 1024 * 1024

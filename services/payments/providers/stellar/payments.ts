@@ -1,6 +1,6 @@
 import { NexusError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/refusal'
 import { readRecords } from '@nexus/kit/tables/records'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import { type Ask, unclear } from '@nexus/payments/provider'
 import { jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'

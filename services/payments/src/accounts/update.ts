@@ -1,5 +1,4 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import { adoptSales } from '../policies/adopt.ts'
 import { addMonths, monthEndMs, monthStartMs, monthText } from '../store/calendar.ts'
 import type { StatementQuery } from '../transfers/connections/statement.ts'
@@ -73,7 +72,7 @@ export async function updateAccounts(
     const isWanted = status !== 'closed' && month <= last
     const attempt = (source: ReadFailure['source'], read: () => Promise<void>) =>
       read().catch(error => {
-        if (!(error instanceof NexusError || error instanceof Refusal)) throw error
+        if (!(error instanceof NexusError)) throw error
         if (isWanted) failures.push({ month, source, problem: error.message })
       })
     const isFinal = status === 'closed' && statements.get(month)?.isProvisional === false

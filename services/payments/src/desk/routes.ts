@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from '@nexus/runtime/http/server'
 import { findLogin, type Login, type Role } from '../store/approvers.ts'
@@ -109,7 +108,7 @@ export const signInPage = ({ name }: Login, { form, field }: Forms, next: string
 
 /** What a person can act on. Anything else is a bug, and is thrown again. */
 export function describeFailure(error: unknown): { status: number; code: string; problem: string } {
-  if (!(error instanceof NexusError || error instanceof Refusal)) throw error
+  if (!(error instanceof NexusError)) throw error
   const isBusy = error instanceof NexusError && error.exitCode === ExitCode.tryAgain
   const status = error.code.startsWith('no-such-') ? 404 : error.code === 'throttled' ? 429 : isBusy ? 503 : 409
   return { status, code: error.code, problem: pageMessage(error.message) }

@@ -1,5 +1,5 @@
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { Refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import { type AnswerFile, type Balance, type Counterpart, describeHeldPayments } from '../formats/counterpart.ts'

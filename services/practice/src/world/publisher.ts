@@ -2,11 +2,11 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { readLimited } from '@nexus/kit/read-file'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { dateOrderOf, readDate } from '@nexus/kit/tables/dates'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { headerCandidates } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { DAY } from '@nexus/kit/time'
 

@@ -1,6 +1,7 @@
 import { actionCall, defineAction, inOrder, planApprovalOf } from '@nexus/actions/action'
 import { amountField, idField } from '@nexus/actions/fields'
-import { amountValue, refusal } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { say } from '../operator-bonds/messages.ts'
 import { operatorField } from '../operator-bonds/operator-field.ts'

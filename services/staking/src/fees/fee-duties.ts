@@ -1,8 +1,9 @@
 /** Fees are credited with the signatures of a reading, and then collected. */
 import { actionCall, defineAction, inOrder } from '@nexus/actions/action'
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
-import { amountValue, refusal } from '@nexus/actions/message'
 import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
+import { amountValue } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { readEvents } from '@nexus/runtime/events/read'
 import { toHex } from 'viem'
 import { type BondLedger, readBondLedger, sinceDeployment } from '../operator-bonds/ledger.ts'

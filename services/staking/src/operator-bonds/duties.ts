@@ -1,7 +1,7 @@
 /** What waits for those who have a bond, and for those whom lost bonds pay. */
 
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
 import type { Hex } from 'viem'
 import { leave } from './leave.ts'
 import type { BondLedger } from './ledger.ts'

@@ -1,7 +1,6 @@
 /** Compensation from the bonds of operators, for a cover that false evidence has harmed. */
 
 import { createClientReader } from '@nexus/actions/client-reader'
-import { refusal, tooEarly } from '@nexus/actions/message'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
@@ -13,6 +12,7 @@ import { readFullHistory, readHistories } from '@nexus/cover/onchain/pools/packs
 import { type CoverPart, readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import type { AnchoredPack } from '@nexus/cover/terms/covers/expected'
+import { refusal, tooEarly } from '@nexus/kit/refusal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import {
   type CheckpointCall,

@@ -1,4 +1,4 @@
-import { defineMessages } from '@nexus/actions/message'
+import { defineMessages } from '@nexus/kit/message'
 
 export const say = defineMessages('staking', {
   area: 'the bonds and fees of operators',

@@ -1,10 +1,10 @@
 /** A posted bond is locked for a month, also if it backs nothing. The contract cannot tell, since it sees only the committee's ID. */
 
 import { type ActionContext, type ActionPlan, actionCall, inOrder, planApprovalOf } from '@nexus/actions/action'
-import { amountValue } from '@nexus/actions/message'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
+import { amountValue } from '@nexus/kit/message'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { readCommitteeVersions } from './held.ts'

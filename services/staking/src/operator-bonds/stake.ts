@@ -1,9 +1,9 @@
 /** The bonds of one operator or payer, and what can be done with each. */
 
-import type { Message } from '@nexus/actions/message'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
+import type { Message } from '@nexus/kit/message'
 import type { Address } from 'viem'
 import { readBondsFree } from './free-at.ts'
 import { type BondLedger, type LedgerBond, listNotices, NO_END } from './ledger.ts'

@@ -1,7 +1,7 @@
 import { defineAction } from '@nexus/actions/action'
-import { refusal } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
+import { refusal } from '@nexus/kit/refusal'
 import type { Address } from 'viem'
 import { type BondLedger, type LedgerBond, readBondLedger, readCurrentVersion } from './ledger.ts'
 import { say } from './messages.ts'

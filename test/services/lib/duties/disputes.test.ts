@@ -1,7 +1,6 @@
 /** Each duty about disputed evidence, before the hand-over: the admin rules. The tests build on each other. */
 
 import { type DeclaredAction, planDeclared } from '@nexus/actions/action'
-import { messageText } from '@nexus/actions/message'
 import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
@@ -16,6 +15,7 @@ import { readDisputeReport } from '@nexus/governance/disputes/report'
 import { extend, liftHold, overrule, rule } from '@nexus/governance/disputes/ruling-actions'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { planDecisionAction } from '@nexus/governance/nvm/actions'
+import { messageText } from '@nexus/kit/message'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'

@@ -11,11 +11,12 @@ import {
   optionalField,
   textField,
 } from '@nexus/actions/fields'
-import { amountValue, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { riskField } from '@nexus/actions/risk'
 import { toSender } from '@nexus/actions/sender'
+import { amountValue } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { type Claim, readList } from '../../terms/distribution/list.ts'
 import { batchesOf } from '../distribution/calls.ts'
 import { planHouseholdPayouts } from '../distribution/claims.ts'

@@ -2,11 +2,11 @@
 
 import { assetAt, isListedAsset } from '@nexus/actions/asset'
 import { type Duty, type DutyArea, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
 import { nameValue } from '@nexus/actions/names'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { sum } from '@nexus/kit/bigint'
+import { amountValue } from '@nexus/kit/message'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getContractAddress, type Hex, isAddressEqual, toHex } from 'viem'
 import { readClaimWindow } from '../distribution/claim-window.ts'

@@ -1,4 +1,4 @@
-import { defineMessages } from '@nexus/actions/message'
+import { defineMessages } from '@nexus/kit/message'
 
 export const say = defineMessages('holder', {
   title: 'covers, deposits and lists of households',

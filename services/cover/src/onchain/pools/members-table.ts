@@ -2,12 +2,12 @@
 
 import type { Unit } from '@nexus/actions/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { accountOf } from '@nexus/kit/tables/account'
 import { columnName } from '@nexus/kit/tables/header'
 import { hasExtraCells, type ListOptions, openList, tidy } from '@nexus/kit/tables/list'
 import { agreedMarkOf } from '@nexus/kit/tables/list-amounts'
 import { plainNumber } from '@nexus/kit/tables/numbers'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { type Address, getAddress } from 'viem'
 import { ACCOUNT_COLUMNS } from '../../terms/distribution/households.ts'
 import { MAX_LISTED_MEMBERS, type Member } from './buy.ts'

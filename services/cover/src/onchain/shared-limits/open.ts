@@ -1,9 +1,9 @@
 /** Opens the group of a pool file, after its pool. */
 import { actionCall } from '@nexus/actions/action'
-import { amountValue } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Readable } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
+import { amountValue } from '@nexus/kit/message'
 import { type Hex, isAddressEqual } from 'viem'
 import { say } from '../holders/messages.ts'
 import type { ParsedPool } from '../pools/pool-file.ts'

@@ -1,7 +1,7 @@
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { accountOf } from '@nexus/kit/tables/account'
 import { findColumns } from '@nexus/kit/tables/header'
 import { openList } from '@nexus/kit/tables/list'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import type { Table } from '@nexus/kit/tables/table'
 import type { FiatRecipient, FiatRecipients } from './fiat.ts'
 import { MAX_HOUSEHOLDS } from './households.ts'

@@ -1,10 +1,10 @@
 /** People know a reading by its value and its index, and not by its hash. */
 import type { Duty, DutyContext } from '@nexus/actions/duty'
-import { messageText } from '@nexus/actions/message'
 import { nameValue, replaceValues } from '@nexus/actions/names'
 import { readFeed } from '@nexus/evidence/onchain/feed'
 import { deriveReason, findClaimedValue } from '@nexus/evidence/relayer/disputes/reason'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { messageText } from '@nexus/kit/message'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import { readPack } from '../covers.ts'

@@ -1,9 +1,9 @@
 /** The duties of those who rule. A lie counts if nobody acts, and a bribed panel takes honest bonds. */
 
 import { type Duty, toDuty } from '@nexus/actions/duty'
-import type { Message } from '@nexus/actions/message'
 import { readReasons } from '@nexus/actions/reasons'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import type { Message } from '@nexus/kit/message'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import type { Hex } from 'viem'
 import { listProposedCommittees } from '../../committee/proposed.ts'

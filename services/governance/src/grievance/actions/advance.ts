@@ -2,8 +2,9 @@
 
 import { type ActionCall, actionCall, defineAction, inOrder } from '@nexus/actions/action'
 import { optionalField } from '@nexus/actions/fields'
-import { type Message, refusal } from '@nexus/actions/message'
 import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
+import type { Message } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { findMissingRound } from '../awaited-draw.ts'
 import { type CaseStanding, caseStanding } from '../case.ts'
 import { grievanceContracts } from '../contracts.ts'

@@ -1,7 +1,8 @@
 /** The bond from which a respondent pays what complaints award. */
 import { defineAction } from '@nexus/actions/action'
 import { addressField, optionalField, timeField } from '@nexus/actions/fields'
-import { amountValue, refusal } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { readGrievanceToken } from '../accounts.ts'
 import { canCommit } from '../bonds.ts'
 import { grievanceContracts } from '../contracts.ts'

@@ -2,9 +2,10 @@
 
 import { type ActionCall, type ActionContext, actionCall, inOrder } from '@nexus/actions/action'
 import { paymentOf } from '@nexus/actions/approval'
-import { amountValue, type Message, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { amountValue, type Message } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Abi, decodeErrorResult, encodeFunctionData, type Hex } from 'viem'
 import { readGrievanceToken } from '../accounts.ts'

@@ -1,5 +1,5 @@
 import { type ActionField, amountField, hashField, idField, optionalField, textField } from '@nexus/actions/fields'
-import type { Message } from '@nexus/actions/message'
+import type { Message } from '@nexus/kit/message'
 import type { Hex } from 'viem'
 import { readGrievanceToken } from '../accounts.ts'
 import { say } from '../messages.ts'

@@ -1,8 +1,9 @@
 /** The steps of a hearing on evidence, once it is requested. */
 import { actionCall, defineAction, inOrder } from '@nexus/actions/action'
 import { choiceField, textField, withHint } from '@nexus/actions/fields'
-import { type Message, refusal } from '@nexus/actions/message'
 import { hashReason } from '@nexus/actions/reasons'
+import type { Message } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Hex, isAddressEqual, stringToBytes } from 'viem'
 import { grievanceContracts } from '../contracts.ts'

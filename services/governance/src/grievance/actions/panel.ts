@@ -1,7 +1,7 @@
 /** What an arbiter does in a complaint. The caller makes the salt, and keeps it until the reveal. */
 import { defineAction } from '@nexus/actions/action'
 import { choiceField, numberField, optionalField } from '@nexus/actions/fields'
-import { refusal } from '@nexus/actions/message'
+import { refusal } from '@nexus/kit/refusal'
 import { readGrievanceToken } from '../accounts.ts'
 import { caseStanding } from '../case.ts'
 import { grievanceContracts } from '../contracts.ts'

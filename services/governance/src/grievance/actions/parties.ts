@@ -9,8 +9,9 @@ import {
   optionalField,
   timeField,
 } from '@nexus/actions/fields'
-import { amountValue, refusal } from '@nexus/actions/message'
 import { requireRiskAccepted, riskField } from '@nexus/actions/risk'
+import { amountValue } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { isAddressEqual, zeroHash } from 'viem'
 import { readGrievanceToken } from '../accounts.ts'
 import { readUnheardAppeal } from '../appeal.ts'

@@ -2,7 +2,7 @@
 
 import type { Unit } from '@nexus/actions/asset'
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
-import { amountValue, type Message } from '@nexus/actions/message'
+import { amountValue, type Message } from '@nexus/kit/message'
 import { isAddressEqual } from 'viem'
 import { caseStepOf } from '../actions/advance.ts'
 import { onCase } from '../actions/fields.ts'

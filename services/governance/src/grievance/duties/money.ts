@@ -2,7 +2,7 @@
 
 import type { Unit } from '@nexus/actions/asset'
 import { type Duty, type DutyContext, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
 import { type Address, isAddressEqual } from 'viem'
 import { owedTo } from '../accounts.ts'
 import { describeBond } from '../bonds.ts'

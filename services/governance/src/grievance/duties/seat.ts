@@ -2,7 +2,7 @@
 
 import type { Unit } from '@nexus/actions/asset'
 import { type Duty, type DutyKind, toDuty } from '@nexus/actions/duty'
-import { amountValue, type Message } from '@nexus/actions/message'
+import { amountValue, type Message } from '@nexus/kit/message'
 import type { SeatView } from '../case.ts'
 import type { HearingView } from '../hearing.ts'
 import { say } from '../messages.ts'

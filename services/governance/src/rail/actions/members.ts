@@ -1,8 +1,8 @@
 /** The calls by which a rail admits and removes members. */
 
-import { refusal } from '@nexus/actions/message'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import {
   type Address,
   encodeFunctionData,

@@ -1,12 +1,13 @@
 /** What the declared actions of rails share. */
 import type { ActionCall, ActionContext } from '@nexus/actions/action'
 import { type ActionField, optionalField } from '@nexus/actions/fields'
-import { type Message, Refusal } from '@nexus/actions/message'
 import { nameValue } from '@nexus/actions/names'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { toSender } from '@nexus/actions/sender'
 import { NexusError } from '@nexus/kit/errors'
+import type { Message } from '@nexus/kit/message'
+import { Refusal } from '@nexus/kit/refusal'
 import { eventsAndErrorsAbi, type Rail } from '../../contracts.ts'
 import { say } from '../messages.ts'
 
@@ -27,7 +28,7 @@ export const senderOf = (context: ActionContext): Sender => ({ ...toSender(conte
 
 /** Gives an error a reason that pages translate. It keeps its code, text and details, on which callers of released commands rely. */
 export function withReason({ exitCode, code, message, details, cause }: NexusError, reason: Message): Refusal {
-  return Object.assign(new Refusal(exitCode, code, reason, details), { message, cause })
+  return Object.assign(new Refusal(code, reason, details, { exitCode }), { message, cause })
 }
 
 /** Replaces the text of a revert whose arguments are hashes or raw weights. Its code and details stay. */

@@ -1,11 +1,11 @@
 /** On a network without seats, the admin gives the consent that the NVM would. */
 import { type ActionContext, type ActionPlan, defineAction } from '@nexus/actions/action'
 import { flagField, idField, reasonField } from '@nexus/actions/fields'
-import { refusal } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { hashReason, planReason } from '@nexus/actions/reasons'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
+import { refusal } from '@nexus/kit/refusal'
 import { type Address, decodeFunctionData, getAbiItem, toFunctionSelector } from 'viem'
 import { type GovernedNetwork, type Rail, railsOf } from '../../contracts.ts'
 import { planConsent } from '../consent.ts'

@@ -2,8 +2,9 @@
 
 import { type ActionContext, type ActionPlan, defineAction } from '@nexus/actions/action'
 import { addressField, numberField, optionalField, withHint } from '@nexus/actions/fields'
-import { type Message, refusal } from '@nexus/actions/message'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
+import type { Message } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
 import { isAddressEqual } from 'viem'
 import type { Rail } from '../../contracts.ts'
 import { say } from '../messages.ts'

@@ -1,10 +1,11 @@
 /** What members, the guardian and anybody else do with a proposal. */
 import { type ActionCall, type ActionContext, defineAction } from '@nexus/actions/action'
 import { choiceField, idField, optionalField, reasonField } from '@nexus/actions/fields'
-import { type Message, messageText, Refusal } from '@nexus/actions/message'
 import type { Sender } from '@nexus/actions/send-calls'
 import { namePayments } from '@nexus/actions/twins'
 import { inputError } from '@nexus/kit/errors'
+import { type Message, messageText } from '@nexus/kit/message'
+import { Refusal } from '@nexus/kit/refusal'
 import { railTreasury } from '../../treasury/rail.ts'
 import { againField, requireNotHeld } from '../../treasury/twins.ts'
 import { planObjection, readVotingPower, type Support, stepCall, voteCall } from '../calls.ts'

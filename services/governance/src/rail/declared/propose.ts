@@ -2,10 +2,10 @@
 
 import { type ActionCall, type ActionContext, defineAction } from '@nexus/actions/action'
 import { type ActionField, addressesField, optionalField, reasonField } from '@nexus/actions/fields'
-import { refusal } from '@nexus/actions/message'
 import type { Sender } from '@nexus/actions/send-calls'
 import { NexusError } from '@nexus/kit/errors'
 import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
+import { refusal } from '@nexus/kit/refusal'
 import type { Call } from '../../call.ts'
 import { readCallsFile } from '../../calls-file.ts'
 import type { Rail } from '../../contracts.ts'

@@ -1,8 +1,8 @@
 /** The members' steps of a recovery. The consent is a decision of the NVM. */
 import { type ActionCall, type ActionContext, defineAction } from '@nexus/actions/action'
 import { reasonField } from '@nexus/actions/fields'
-import type { Message } from '@nexus/actions/message'
 import type { Sender } from '@nexus/actions/send-calls'
+import type { Message } from '@nexus/kit/message'
 import type { Rail } from '../../contracts.ts'
 import { say } from '../messages.ts'
 import { resolveRail } from '../read.ts'

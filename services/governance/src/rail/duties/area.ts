@@ -1,7 +1,7 @@
 /** The duties of the members of rails, of their delegates and envoys, of guardians, and of the managers of plans. */
 
 import { type Duty, type DutyArea, type DutyContext, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
+import { amountValue } from '@nexus/kit/message'
 import type { Rail } from '../../contracts.ts'
 import { adminConsentKinds, findAdminConsentDuties } from '../../nvm/consents.ts'
 import { type LoggedProposal, mayBeOpen, readLoggedProposals } from '../activity.ts'

@@ -1,8 +1,8 @@
 /** A plan pays only those who hold its covers when the season begins. Its manager need not be a member. */
 import { type Duty, type DutyContext, toDuty } from '@nexus/actions/duty'
-import { amountValue } from '@nexus/actions/message'
 import { decodePoolTerms } from '@nexus/cover/onchain/pools/pool-terms'
 import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { amountValue } from '@nexus/kit/message'
 import { DAY } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'

@@ -1,10 +1,10 @@
 /** What one proposal asks of a member, a delegate or the guardian. */
 
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
-import type { Message } from '@nexus/actions/message'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import type { Message } from '@nexus/kit/message'
 import { isAddressEqual } from 'viem'
 import { railsOf } from '../../contracts.ts'
 import { accountsIn } from '../actions/members.ts'

@@ -1,5 +1,5 @@
 /** What a proposal is about, in our own words: its most dangerous call, the money that it moves, and what it changes in the rail's file. */
-import type { Message } from '@nexus/actions/message'
+import type { Message } from '@nexus/kit/message'
 import type { Address } from 'viem'
 import type { GovernedNetwork } from '../../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../../decode.ts'

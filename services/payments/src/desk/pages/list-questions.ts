@@ -2,7 +2,7 @@
 
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import { excerpt } from '@nexus/kit/tables/refusal'
+import { excerpt } from '@nexus/kit/refusal'
 import type { Problem } from '../../people/lists/people.ts'
 import type { FieldChoice, ListQuestion } from '../../people/lists/question.ts'
 import { doubtedColumn } from '../../people/lists/review.ts'

@@ -1,7 +1,7 @@
 /** An officer who overlooks the recovery of her Safe loses it, so the first page shows each one that is pending. */
 import type { Duty } from '@nexus/actions/duty'
-import { messageText } from '@nexus/actions/message'
 import { html } from '@nexus/kit/markup'
+import { messageText } from '@nexus/kit/message'
 import { pageMessage } from '../messages.ts'
 import { type Content, card, moment, note, quiet, text } from '../parts.ts'
 import type { Visit } from '../routes.ts'

@@ -1,8 +1,8 @@
 /** The steps of a batch that need an officer's wallet. */
 
-import { messageText } from '@nexus/actions/message'
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
+import { messageText } from '@nexus/kit/message'
 import { encodeFunctionData, toHex } from 'viem'
 import { say } from '../../payouts/duties/messages.ts'
 import { listMessages, planOpening } from '../../payouts/messages.ts'

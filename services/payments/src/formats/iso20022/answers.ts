@@ -1,4 +1,4 @@
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import type { Answer } from './answer.ts'
 import { chargesReader, type TakeCharges } from './charges-reader.ts'
 import { entryReader } from './entry-reader.ts'

@@ -1,5 +1,5 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { currencyDecimals, moneyText } from '../currency.ts'
 import type { Balance, Money, StatementHead } from './answers.ts'
 

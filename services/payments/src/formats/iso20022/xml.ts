@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs'
 import { TextDecoder } from 'node:util'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import sax from 'sax'
 
 const CHUNK_BYTES = 64 * 1024

@@ -1,10 +1,10 @@
 /** A recovery gives a passkey account away if its owner stays silent. */
 
 import { actionCall, defineAction } from '@nexus/actions/action'
-import { refusal } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
 import { unlessUnknown } from '@nexus/actions/unless-unknown'
 import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
+import { refusal } from '@nexus/kit/refusal'
 import { type Address, parseAbi, zeroHash } from 'viem'
 import { say } from './messages.ts'
 

@@ -1,5 +1,5 @@
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { findCurrencies, isWord, readCurrency, splitAmount } from '../../formats/currency-signs.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 import { readCountry } from './countries.ts'

@@ -1,7 +1,7 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
+import { Refusal } from '@nexus/kit/refusal'
 import { markOf } from '@nexus/kit/tables/list-amounts'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import { currencyDecimals, moneyText, readUnits } from '../../formats/currency.ts'
 import { splitAmount } from '../../formats/currency-signs.ts'
 import { isBank, type Template } from '../../formats/template.ts'

@@ -1,4 +1,4 @@
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { Refusal } from '@nexus/kit/refusal'
 import type { Column } from './columns.ts'
 
 /** One thing that a list can say of a person, and where the file has it. */

@@ -1,5 +1,5 @@
 /** Says why a row of a list is held for its status or its remarks. The reader of all lists judges them. */
-import { excerpt } from '@nexus/kit/tables/refusal'
+import { excerpt } from '@nexus/kit/refusal'
 import { isHeld, isNo, isYes, readDeparture, saysStop } from '@nexus/kit/tables/status-words'
 import { createStatusCheck, type Objection } from '@nexus/kit/tables/statuses'
 import type { EachRecord } from '@nexus/kit/tables/table'

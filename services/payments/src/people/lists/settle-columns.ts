@@ -1,4 +1,4 @@
-import { excerpt } from '@nexus/kit/tables/refusal'
+import { excerpt } from '@nexus/kit/refusal'
 import { recordsBelow } from '@nexus/kit/tables/table'
 import { wordSet } from '@nexus/kit/tables/words'
 import { latinDigits } from '../../formats/letters.ts'

@@ -1,4 +1,4 @@
-import { excerpt } from '@nexus/kit/tables/refusal'
+import { excerpt } from '@nexus/kit/refusal'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Template } from '../../formats/template.ts'
 import { type Header, NAME_PARTS } from './header.ts'

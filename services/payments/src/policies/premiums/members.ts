@@ -1,7 +1,7 @@
 /** A cooperative's list, which may have no IDs and may be a corrected one. */
 
 import { readPhone } from '@nexus/kit/destination'
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { Refusal } from '@nexus/kit/refusal'
 import { findCurrencies } from '../../formats/currency-signs.ts'
 import { personKey, phoneId } from '../../formats/same-person.ts'
 import { isBank, type TableTemplate, type Template } from '../../formats/template.ts'

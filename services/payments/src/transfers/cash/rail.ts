@@ -5,7 +5,6 @@ import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import { decodeText } from '@nexus/kit/tables/text'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { REPORT_DAYS, readVoucherAccount, voucherAccount } from '../../formats/cash/account.ts'
@@ -32,7 +31,7 @@ function readProof(file: string): CashDocument | null {
   try {
     return readDocument(decodeText(readLimited(file)))
   } catch (error) {
-    if (error instanceof NexusError || error instanceof Refusal) return null
+    if (error instanceof NexusError) return null
     throw error
   }
 }

@@ -1,5 +1,5 @@
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals, moneyText } from '../../formats/currency.ts'
 import { type Answer, type Money, readAnswers } from '../../formats/iso20022/answers.ts'

@@ -1,4 +1,4 @@
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { Refusal } from '@nexus/kit/refusal'
 import { tableText, toUtf8 } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { paymentIdsIn } from '../../store/history.ts'

@@ -1,7 +1,7 @@
+import { Refusal } from '@nexus/kit/refusal'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
-import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { plainText } from '../../formats/same-person.ts'

@@ -1,8 +1,8 @@
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { type Dialect, plainName } from '@nexus/kit/tables/dialect'
 import { dialectOf } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
 import { readRecords } from '@nexus/kit/tables/records'
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { plainWords } from '../../formats/letters.ts'
 
 export const OPTIONAL_COLUMNS = ['amount', 'fee', 'date', 'reason', 'receipt'] as const

@@ -1,4 +1,4 @@
-import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { excerpt, Refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { paysCash, paysVouchers } from '../../formats/template.ts'
