@@ -29,6 +29,8 @@ export type Remedy = {
     value: Remedies[Name]
     /** The case in which the remedy is right, as a clause that follows "if". */
     when?: Message | string
+    /** It is another way than the advice before it. */
+    isAlternative?: true
   }
 }[keyof Remedies]
 
@@ -42,18 +44,24 @@ export function offerOf<Offer>(offers: Partial<Offers<Remedies, Offer>>, { name,
   return offers[name]?.(value as never) ?? null // a remedy's value has the type of its name
 }
 
-/** Returns the reason, followed by one sentence for each remedy that the face offers. */
+/** Returns the reason, followed by each remedy that the face offers. */
 export function adviceText(offers: Partial<Offers<Remedies>>, advice: Advice): string {
   if (typeof advice === 'string') return advice
-  const reason = messageText(toMessage(advice.reason))
-  const sentences = (advice.remedies ?? []).flatMap(remedy => {
+  let text = messageText(toMessage(advice.reason))
+  // An error's text has no full stop, so that its last word can be copied.
+  const stop = /[.?!]$/.test(text) ? '.' : ''
+  for (const remedy of advice.remedies ?? []) {
     const offer = offerOf(offers, remedy)
-    if (offer === null) return []
-    return remedy.when
-      ? `If ${messageText(toMessage(remedy.when))}, ${offer}`
-      : offer.replace(/^./, first => first.toUpperCase())
-  })
-  if (sentences.length === 0) return reason
-  // A text that ends without a full stop, as an error's does, still ends so. Its last word can then be copied.
-  return /[.?!]$/.test(reason) ? `${reason} ${sentences.join('. ')}.` : [reason, ...sentences].join('. ')
+    if (offer === null) continue
+    if (remedy.when) text += `${stop ? '' : '.'} If ${messageText(toMessage(remedy.when))}, ${offer}${stop}`
+    else if (stop) text += ` ${offer.replace(/^./, first => first.toUpperCase())}.`
+    else text += `${remedy.isAlternative ? ', or' : ':'} ${offer}`
+  }
+  return text
 }
+
+/** Returns the advice with the place that it is about, such as `import 3: `, before its reason. */
+export const adviceWithin = (place: string, advice: Advice): Advice =>
+  typeof advice === 'string'
+    ? `${place}${advice}`
+    : { reason: `${place}${messageText(toMessage(advice.reason))}`, remedies: advice.remedies }
