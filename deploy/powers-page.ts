@@ -1,5 +1,7 @@
 import { isFrozen } from '@nexus/chain/contracts'
-import { contractDoors, type Key, keys, listFunctions } from '@nexus/governance/powers/keys'
+import { contractDoors, type Key, keys, listFunctions, type Victim } from '@nexus/governance/powers/keys'
+import { linesOf } from '@nexus/governance/powers/lines'
+import { type OpenUse, openUses } from '@nexus/governance/powers/open-functions'
 import type { Powers } from '@nexus/governance/powers/powers'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import type { Address } from 'viem'
@@ -14,13 +16,28 @@ const ADMIN = {
 /** Pools of one kind have the same functions. */
 const once = (lines: readonly string[]) => [...new Set(lines)]
 
-const functionsCell = (key: Pick<Key, 'functions'>) =>
-  Object.entries(key.functions ?? {})
-    .map(([contract, names]) => `\`${contract}\`: ${names.replaceAll(' ', ', ')}`)
+/** Lists titles such as `CoverPools.end` by their contract. */
+const functionsCell = (titles: readonly string[]) =>
+  [...Map.groupBy(titles, title => title.replace(/\..*/, ''))]
+    .map(
+      ([contract, some]) =>
+        `\`${contract}\`: ${some
+          .map(title => title.replace(/.*\./, ''))
+          .sort()
+          .join(', ')}`,
+    )
     .join('; ') || '–'
 
-/** `setAuthority` and the AccessManager's own functions are the ADMIN's. */
-const isOfAdmin = (title: string) => /^AccessManager\.|\.setAuthority$/.test(title)
+const worstCell = (worst: string, victims?: readonly Victim[]) =>
+  victims ? `${worst}. *At risk: ${victims.join(', ')}*` : worst
+
+const keyRow = (key: Key) =>
+  `| **${key.name}** | ${key.term} | ${worstCell(key.worst, key.harms?.victims)} | ${functionsCell(listFunctions(key))} |`
+
+function openRow({ name, worst, victims, functions = {}, withCaller = {} }: OpenUse): string {
+  const titles = [functions, withCaller].flatMap(functions => listFunctions({ functions }))
+  return `| **${name}** | ${worstCell(worst, victims)} | ${functionsCell(titles)} |`
+}
 
 /**
  * The powers that a chain showed, as a page.
@@ -41,18 +58,21 @@ export function powersPage(
     const names = opens.map(({ contract, function: title }) => `\`${contract}.${title.replace(/\(.*$/, '')}\``)
     return `| **${name}** | ${who} | ${may} | ${mayNever} | ${once(names).join(', ') || '–'} |`
   })
-  const named = new Set([...Object.values<Key>(keys), ...contractDoors].flatMap(listFunctions))
-  const others = functions.flatMap(({ contract, function: signature, gate }) => {
-    const title = `${contract}.${signature.replace(/\(.*$/, '')}`
-    return 'only' in gate && !named.has(title) && !isOfAdmin(title) ? [`| ${gate.only} | \`${title}\` |`] : []
-  })
+  // A function that turned the stranger away must not stand only among those that are open to everyone.
+  const closed = functions
+    .map(({ contract, function: signature }) => `${contract}.${signature.replace(/\(.*$/, '')}`)
+    .filter(title => linesOf(title).every(({ caller }) => caller === 'anybody'))
+  if (closed.length > 0)
+    throw new Error(`a stranger cannot call ${once(closed).join(', ')}: say who can, in keys.ts or roles.ts`)
   return [
     '# Powers',
     '',
-    "This page lists every account that can do what a stranger cannot. `nexus doctor --keys` prints a network's own accounts, from the same table.",
+    "This page says of every function that writes who may call it, and the worst that this caller can do to somebody else: [one key](#keys), [anybody](#open-to-everyone), [a role](#roles-of-the-accessmanager), or [a contract](#doors-of-the-contracts-themselves). `nexus doctor --keys` prints a network's own keys, from the same table.",
     '',
-    '`npm run powers` writes the page from [keys.ts](../../services/governance/src/powers/keys.ts), from [roles.ts](../../services/governance/src/powers/roles.ts), and from a chain',
-    'on which the powers were handed over and a stranger called every function. A test fails if a function looks at its caller or checks a signature, and neither file says who may call it.',
+    '*At risk* names who can end with less money by that power. A *decision* of the seats or a *proposal* of a rail is at risk if it can fail after it has passed. A delay is no loss, and neither is a step that a keeper would take anyway.',
+    '',
+    '`npm run powers` writes the page from [keys.ts](../../services/governance/src/powers/keys.ts), [open-functions.ts](../../services/governance/src/powers/open-functions.ts) and [roles.ts](../../services/governance/src/powers/roles.ts), and from a chain',
+    'on which the powers were handed over and a stranger called every function. A test fails if none of those files has a line for a function.',
     'The [frozen contracts](../released/README.md#residual-risks) have further offices.',
     '',
     '## Keys',
@@ -60,7 +80,14 @@ export function powersPage(
     '',
     '| Key | Who has it | The worst that it can do alone | Functions |',
     '|---|---|---|---|',
-    ...Object.values<Key>(keys).map(key => `| **${key.name}** | ${key.term} | ${key.worst} | ${functionsCell(key)} |`),
+    ...Object.values<Key>(keys).map(keyRow),
+    '',
+    '## Open to everyone',
+    'If a function is also listed under a key, that key can do more with it.',
+    '',
+    '| Anybody can | The worst that this does to somebody else | Functions |',
+    '|---|---|---|',
+    ...openUses.map(openRow),
     '',
     '## Roles of the AccessManager',
     '| Role | Held by | May | May never | Functions |',
@@ -68,18 +95,16 @@ export function powersPage(
     ...rows,
     '',
     '## Doors of the contracts themselves',
-    '| Lets in only | Functions |',
-    '|---|---|',
-    "| the role ADMIN | the `AccessManager`'s own functions and, through it, each `setAuthority` |",
-    ...contractDoors.map(door => `| ${door.name} | ${functionsCell(door)} |`),
-    ...once(others).sort(),
+    '| Lets in only | The worst that it can do | Functions |',
+    '|---|---|---|',
+    ...contractDoors.map(door => `| ${door.name} | ${door.worst} | ${functionsCell(listFunctions(door))} |`),
     '',
     '## What no decision may break',
     'Conditions of the constitution. One that held before a decision and does not after it makes the whole decision revert; emergencies skip them.',
     '',
     ...conditions.map(({ reads }) => `- ${reads}`),
     '',
-    'Everything else is open to everyone. The Safe acts by decisions of six seats: [governance](../explanation/governance.md).',
+    'The Safe acts by decisions of six seats: [governance](../explanation/governance.md).',
     '',
   ].join('\n')
 }

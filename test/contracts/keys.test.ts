@@ -1,63 +1,75 @@
-import { contractDoors, type Key, keys, listFunctions } from '@nexus/governance/powers/keys'
-import { type Role, roles } from '@nexus/governance/powers/roles'
+import { readFileSync } from 'node:fs'
+import { contracts, isFrozen } from '@nexus/chain/contracts'
+import { type Key, keys, listFunctions } from '@nexus/governance/powers/keys'
+import { lines, linesOf, listedTitle, mayHarm } from '@nexus/governance/powers/lines'
+import { openUses } from '@nexus/governance/powers/open-functions'
 import { expect } from 'chai'
 import callerChecks from '../generated/caller-checks.json' with { type: 'json' }
 
-/** Anyone can call these. The caller only pays, becomes the owner of what it makes, or changes its own record. */
-const openToAll = listFunctions({
-  functions: {
-    CoverPools: 'compensate deposit multicall open openPool openWithin permit refund setApprovalForAll',
-    Facilities: 'deposit roll setOrder',
-    SharedLimits: 'join',
-    ComponentRegistry: 'propose proposeTemplate',
-    CommonsFund: 'deposit',
-    DistributionFactory: 'open',
-    Distribution: 'collect sendRest',
-    GrievanceRail: 'appeal open',
-    GrievanceLedger: 'giveToReserve',
-    RespondentBonds: 'bondFor commit giveNotice takeNoticeBack',
-    EvidenceHearings: 'open openUndisputed',
-    FeedFees: 'fund open pay payForCover',
-    FiatOrders: 'collect deposit multicall withdraw',
-    PayoutRuns: 'collect deposit multicall releaseSurplus withdraw',
-    DeviceRegistry: 'announceSite',
-    DisputeBond: 'dispute hold',
-    PoolCompensation: 'compensate refund',
-    EvidenceGateway: 'subscribe unsubscribe',
-    EvidenceOutbox: 'resend send',
-    RailGovernor: 'execute queue',
-    QuadraticRound: 'applyAsProject fundPool',
-    EvidenceBonds: 'accuseCulpable accuseEquivocation accuseMisstatement post',
-  },
-})
+/** Lists a contract's writing functions, from its compiled ABI. */
+const writingOf = (contract: string): string[] =>
+  JSON.parse(readFileSync(`services/chain/generated/artifacts/${contract}.json`, 'utf8'))
+    .abi.filter(item => item.type === 'function' && !['view', 'pure'].includes(item.stateMutability))
+    .map(({ name }) => `${contract}.${name}`)
 
-/** These stand in the place of another contract, and the tables use its name. */
-const PLACES: Record<string, string> = {
-  WindowRegistry: 'EvidenceRegistry',
-  TimedPanels: 'GrievancePanels',
-  OperatorBonds: 'EvidenceBonds',
-}
-const placed = (title: string) => title.replace(/^\w+/, name => PLACES[name] ?? name)
-
-describe('the table of keys', () => {
-  const named = [...Object.values<Key>(keys), ...contractDoors].flatMap(listFunctions)
+describe('the table of powers', () => {
+  const writing = Object.entries(contracts)
+    .filter(([name, { folder }]) => !isFrozen(name) && folder !== 'test/mocks')
+    .flatMap(([name]) => writingOf(name))
   const asking = Object.entries(callerChecks).flatMap(([contract, names]) =>
-    names.map(name => placed(`${contract}.${name}`)),
+    names.map(name => listedTitle(`${contract}.${name}`)),
   )
+  const open = (field: 'functions' | 'withCaller') => openUses.flatMap(use => listFunctions({ functions: use[field] }))
 
-  it('names the key of every function that looks at its caller or checks a signature', () => {
-    const ofRoles = (roles as readonly Role[])
-      .flatMap(({ functions }) => Object.entries(functions))
-      .flatMap(([contract, titles]) => titles.map(title => placed(`${contract}.${title.split('(')[0]}`)))
-    const known = new Set([...named, ...ofRoles, ...openToAll])
-    // Only the AccessManager can call `setAuthority`, for its ADMIN.
-    const unnamed = asking.filter(title => !known.has(title) && !title.endsWith('.setAuthority'))
-    expect(unnamed, 'add each to keys.ts or roles.ts, or to `openToAll` here; then run `npm run powers`').to.deep.equal(
-      [],
-    )
+  it('has a line for every writing function', () => {
+    expect(writing.length).to.be.above(400)
+    expect(
+      writing.filter(title => linesOf(title).length === 0),
+      'add each to keys.ts, roles.ts or open-functions.ts; then run `npm run powers`',
+    ).to.deep.equal([])
   })
 
-  it('names no function that is gone, or that nobody is turned away from', () => {
-    expect([...named, ...openToAll].filter(title => !asking.includes(title))).to.deep.equal([])
+  it('names no function that is gone', () => {
+    const present = Object.keys(contracts).flatMap(writingOf).map(listedTitle)
+    expect(lines.map(({ title }) => title).filter(title => !present.includes(title))).to.deep.equal([])
+  })
+
+  it('says once what anybody can do with a function', () => {
+    const titles = [...open('functions'), ...open('withCaller')]
+    expect(titles.filter((title, index) => titles.indexOf(title) !== index)).to.deep.equal([])
+  })
+
+  it('notices when an open function begins to look at its caller or checks a signature', () => {
+    expect(
+      open('functions').filter(title => asking.includes(title)),
+      'move each to a key, or to `withCaller`',
+    ).to.deep.equal([])
+  })
+
+  it('names no caller for a function that does not look at one', () => {
+    const named = lines.filter(({ caller }) => caller === 'vote' || caller === 'contract').map(({ title }) => title)
+    const ofKeys = Object.values<Key>(keys).flatMap(listFunctions)
+    const checked = (title: string) => writing.includes(title) && !title.startsWith('AccessManager.') // it is not our source
+    expect(
+      [...named, ...ofKeys, ...open('withCaller')].filter(title => checked(title) && !asking.includes(title)),
+    ).to.deep.equal([])
+  })
+
+  it("lets a key harm only by its own functions, or by everybody's", () => {
+    for (const key of Object.values<Key>(keys)) {
+      const callable = [...listFunctions(key), ...open('functions'), ...open('withCaller')]
+      expect(callable, key.name).to.include.members(listFunctions(key.harms ?? {}))
+    }
+  })
+
+  it("gives a party its keys' powers and a stranger's, and no others", () => {
+    expect(mayHarm('CoverPools.buy', [])).to.deep.equal(['investor'])
+    expect(mayHarm('CoverPools.buy', ['seller'])).to.have.members(['investor', 'sponsor'])
+    expect(mayHarm('TellerResults.post', ['reviewer'])).to.deep.equal([])
+  })
+
+  it("states no power over a holder's money but those that the threat model trusts", () => {
+    const able = lines.filter(({ harms }) => harms.includes('holder')).map(({ key }) => key)
+    expect([...new Set(able)]).to.have.members(['arbiterIssuer', 'inspectorIssuer', 'stationOwner', 'trusted'])
   })
 })

@@ -1,8 +1,32 @@
 /**
  * Every kind of account that can do what a stranger cannot. `npm run powers` prints this table, and `nexus doctor --keys` adds a network's
- * accounts. test/contracts/keys.test.ts fails for a function that asks who calls it, until a role or an entry here names it.
+ * accounts. test/contracts/keys.test.ts fails for a writing function until a role, an entry here or open-functions.ts names it.
  */
 import type { ContractName } from '@nexus/chain/contracts'
+
+/** Names of functions by their contract, separated by spaces. */
+export type Functions = Partial<Record<ContractName, string>>
+
+/** Who can end with less by a stated power. A `decision` of the seats or a rail's `proposal` can fail after it has passed. */
+export type Victim =
+  | 'holder'
+  | 'investor'
+  | 'seller'
+  | 'sponsor'
+  | 'operator'
+  | 'disputer'
+  | 'arbiter'
+  | 'complainant'
+  | 'respondent'
+  | 'project'
+  | 'donor'
+  | 'funder'
+  | 'payee'
+  | 'provider'
+  | 'commons'
+  | 'treasury'
+  | 'decision'
+  | 'proposal'
 
 export interface Key {
   name: string
@@ -10,8 +34,10 @@ export interface Key {
   term: string
   /** The worst that one such key can do without any other. Accounts that anybody can make count as its own. */
   worst: string
-  /** Names of functions, separated by spaces. Those of the AccessManager's roles are in roles.ts. */
-  functions?: Partial<Record<ContractName, string>>
+  /** The functions that ask for this key. Those of the AccessManager's roles are in roles.ts. */
+  functions?: Functions
+  /** The losses that `worst` states, and the calls that cause them. Some of those calls are open to everyone. */
+  harms?: { victims: readonly Victim[]; functions: Functions }
 }
 
 export const keys = {
@@ -26,7 +52,7 @@ export const keys = {
     name: 'seat',
     term: 'Each of the seats, until its term ends or the others replace it',
     worst:
-      "Propose, delay a decision by voting no, and stop its own replacement as a lost key. It takes two seats to pause or veto. It takes a constitutional decision to give an officer's recoverable Safe to new owners after 90 days, and the officer can cancel that",
+      "Propose, delay a decision by voting no or by withdrawing its yes, and stop its own replacement as a lost key. It takes two seats to pause or veto. It takes a constitutional decision to give an officer's recoverable Safe to new owners after 90 days, and the officer can cancel that",
     functions: {
       NexusValidationModule: 'cast open relay relayDated withdrawBallots',
       LostSeats: 'announce nameStandIn stop stopFor',
@@ -48,8 +74,9 @@ export const keys = {
     name: 'operator',
     term: 'A member of a committee, until the next one starts',
     worst:
-      "Withhold its signature, which a quorum does not need. Hold its committee's payouts once, for 14 days and a challenge window, at the risk of its bond",
+      "Withhold its signature, which a quorum does not need. Hold its committee's payouts once, for 14 days and a challenge window, at the risk of its bond. Sign a final report late, and claim a true signer's fee",
     functions: { EvidenceRegistry: 'anchor', EvidenceBonds: 'holdCommittee', EvidenceMirror: 'accept' },
+    harms: { victims: ['operator'], functions: { FeedFees: 'pay payForCover' } },
   },
   mailbox: {
     name: "mailbox of a mirror's bridge",
@@ -71,6 +98,10 @@ export const keys = {
     worst:
       "Revoke the arbiters that it accredited, and accredit its own accounts, which can be drawn a week later. Their panels can take respondents' bonds, award the commons up to the compensation limit, delist components, and void true packs until the seats revoke them. A finding takes the operators' bonds seven days later, unless four seats overrule it",
     functions: { CompetenceCredentials: 'issue revoke' },
+    harms: {
+      victims: ['holder', 'investor', 'operator', 'arbiter', 'complainant', 'respondent', 'commons'],
+      functions: { CompetenceCredentials: 'issue revoke' },
+    },
   },
   inspectorIssuer: {
     name: 'issuer of instruments',
@@ -78,6 +109,7 @@ export const keys = {
     worst:
       "Accredit two of its own accounts, and record false checks. A failed one puts any station's readings in doubt, back to its last passed check, so that they count as missing",
     functions: { CompetenceCredentials: 'issue revoke' },
+    harms: { victims: ['holder', 'investor'], functions: { CompetenceCredentials: 'issue' } },
   },
   otherIssuer: {
     name: 'issuer of another field',
@@ -85,6 +117,7 @@ export const keys = {
     worst:
       'With `equity`, let its own accounts flood the arbiters with complaints that cost no bond. With any field, add votes in a rail that weighs it, though none to a quorum, and choose who passes a gate that asks for it',
     functions: { CompetenceCredentials: 'issue revoke' },
+    harms: { victims: ['arbiter'], functions: { CompetenceCredentials: 'issue' } },
   },
   formerIssuer: {
     name: 'removed issuer',
@@ -101,6 +134,10 @@ export const keys = {
       GrievancePanels: 'commit recuse reveal',
       EvidenceHearings: 'explain',
     },
+    harms: {
+      victims: ['complainant', 'respondent', 'commons'],
+      functions: { GrievancePanels: 'commit recuse reveal' },
+    },
   },
   inspector: {
     name: 'inspector',
@@ -114,6 +151,7 @@ export const keys = {
     worst:
       "Install a logger that signs any reading from then on, or none. That decides the payouts of a cover that reads this station alone. The logger's own key can do the same until the owner replaces it",
     functions: { DeviceRegistry: 'announcePart installLogger' },
+    harms: { victims: ['holder', 'investor'], functions: { DeviceRegistry: 'installLogger' } },
   },
   publisher: {
     name: 'publisher or maintainer',
@@ -121,13 +159,15 @@ export const keys = {
     worst:
       'Withdraw the proposal before it is certified, or answer a case badly, so that the component is suspended or delisted. It cannot change the content',
     functions: { ComponentRegistry: 'answer nameMaintainer withdraw' },
+    harms: { victims: ['decision'], functions: { ComponentRegistry: 'withdraw' } },
   },
   manager: {
     name: 'seller of a pool',
     term: "Named in the pool's terms, until the pool ends",
     worst:
-      'Withhold its consent, or end the sales at any time; sold covers stay. Where the terms reserve buying to it, it chooses all holders. It fixes the members and premiums of a shared limit once, before any member pays. It cannot change a price or move a deposit',
+      'Withhold its consent, or end the sales at any time. Sold covers stay, but no more premium is earned, and a deposit or purchase that a rail has passed fails. Where the terms reserve buying to it, it chooses all holders. It fixes the members and premiums of a shared limit once, before any member pays. It cannot change a price or move a deposit',
     functions: { CoverPools: 'accept buy buyMany end', SharedLimits: 'open' },
+    harms: { victims: ['investor', 'proposal'], functions: { CoverPools: 'end' } },
   },
   sponsor: {
     name: 'sponsor of an offer',
@@ -140,6 +180,7 @@ export const keys = {
     term: 'Named by the sponsor, until that names another',
     worst: "Spend the sponsor's whole budget on covers for its own accounts",
     functions: { CoverPools: 'buy buyMany' },
+    harms: { victims: ['sponsor'], functions: { CoverPools: 'buy buyMany' } },
   },
   curator: {
     name: 'curator',
@@ -147,12 +188,14 @@ export const keys = {
     worst:
       "Roll every standing order into worse pools of the same sellers, after 14 days' notice. A curator that is also the seller can underprice their covers and buy them, and so take the capital of followers who did not stop their order",
     functions: { Facilities: 'nameNext' },
+    harms: { victims: ['investor'], functions: { Facilities: 'nameNext' } },
   },
   feedSponsor: {
     name: 'sponsor of a feed',
     term: 'Whoever opened the budget, until it gives notice',
     worst: 'End its own budget after one more period. Operators keep the fees that they have earned',
     functions: { FeedFees: 'giveNotice' },
+    harms: { victims: ['operator'], functions: { FeedFees: 'giveNotice' } },
   },
   underwriter: {
     name: 'underwriter',
@@ -175,6 +218,10 @@ export const keys = {
       FiatOrders: 'giveBack markSent reportPaid',
       PayoutRuns: 'abandon enrol giveBack onERC1155Received report take',
     },
+    harms: {
+      victims: ['payee'],
+      functions: { FiatOrders: 'giveBack markSent reportPaid', PayoutRuns: 'abandon giveBack report take' },
+    },
   },
   reviewer: {
     name: 'reviewer',
@@ -184,6 +231,10 @@ export const keys = {
     functions: {
       QuadraticRound: 'disqualify endRecipientProposal forfeit proposeRecipient release returnPlainTransfer review',
     },
+    harms: {
+      victims: ['project', 'funder'],
+      functions: { QuadraticRound: 'disqualify forfeit proposeRecipient returnPlainTransfer review' },
+    },
   },
   teller: {
     name: 'teller',
@@ -191,6 +242,7 @@ export const keys = {
     worst:
       'Give the whole pool to accepted projects of its choice, up to the cap, unless the guard voids its post in time. By silence, let the round lapse, so that no project gets a match',
     functions: { TellerResults: 'post' },
+    harms: { victims: ['project', 'funder'], functions: { TellerResults: 'post' } },
   },
   roundGuard: {
     name: 'guard of a round',
@@ -198,6 +250,7 @@ export const keys = {
     worst:
       'Void every post, so that the round lapses and its pool returns to the funders. By silence, let a false post be paid',
     functions: { TellerResults: 'voidPost' },
+    harms: { victims: ['project'], functions: { TellerResults: 'voidPost' } },
   },
   attester: {
     name: 'attester',
@@ -205,6 +258,7 @@ export const keys = {
     worst:
       'Invent donors and revoke real ones, and so steer the match to any accepted project, unless the seats cancel the round in time. Revoked donors are refunded',
     functions: { QuadraticRound: 'contribute contributeFor contributeWithPermit register renewAttestation' },
+    harms: { victims: ['project', 'funder'], functions: { QuadraticRound: 'refund strike' } },
   },
   clerk: {
     name: 'clerk',
@@ -212,18 +266,24 @@ export const keys = {
     worst:
       "Invent residents, remove real ones, or replace their letters and vote in their place. That steers the city's credits and the match to any accepted project",
     functions: { ResidentRegister: 'enrol offerCredits offerCreditsAt replaceLetter setClerk setLeft' },
+    harms: {
+      victims: ['project', 'funder', 'sponsor'],
+      functions: { ResidentRegister: 'enrol offerCredits offerCreditsAt replaceLetter setClerk setLeft' },
+    },
   },
   council: {
     name: 'council',
     term: 'Named in a register of residents, permanently',
     worst: 'Name itself the clerk, and do what a clerk can',
     functions: { ResidentRegister: 'setClerk' },
+    harms: { victims: ['project', 'funder', 'sponsor'], functions: { ResidentRegister: 'setClerk' } },
   },
   resident: {
     name: 'resident',
     term: 'Whoever uses a letter first, until the clerk replaces it',
     worst: "Give that resident's credits to accepted projects",
     functions: { ResidentRegister: 'useLetter vote' },
+    harms: { victims: ['project', 'funder', 'sponsor'], functions: { ResidentRegister: 'vote' } },
   },
   guardian: {
     name: 'guardian of a rail',
@@ -231,32 +291,37 @@ export const keys = {
     worst:
       'Cancel every proposal but its own replacement, which freezes the treasury. If it objects to that one, the freeze lasts until the seats consent',
     functions: { RailGovernor: 'cancel', RailTimelock: 'objectTo' },
+    harms: { victims: ['proposal'], functions: { RailGovernor: 'cancel', RailTimelock: 'objectTo' } },
   },
   member: {
     name: 'member of a rail',
     term: 'Admitted by the rail, until it resigns or is removed; or a holder of its vote token',
     worst:
-      "Propose, and cast its own and delegated votes. If those make a quorum and a majority, it can spend the rail's budget in every period. It can cancel its own proposal before the vote, and in a rail from before 0.5.0 that has no guardian, until the execution",
+      "Propose, and cast its own and delegated votes. If those make a quorum and a majority, it can spend the rail's budget in every period. It can cancel its own proposal before the vote, and in a rail from before 0.5.0 that has no guardian, until the execution. If it resigns, a proposal that removes it fails, with all other calls of that proposal",
     functions: {
       RailGovernor:
         'castVote castVoteBySig castVoteWithReason castVoteWithReasonAndParams castVoteWithReasonAndParamsBySig propose withdrawBallot',
       RailMembership: 'delegate delegateBySig delegateShares resign',
       RailBook: 'confirmPresence requestRecovery',
     },
+    harms: { victims: ['treasury'], functions: { RailGovernor: 'propose' } },
   },
   party: {
     name: 'party to a complaint',
     term: 'Its complainant, filer or respondent, until the case closes',
-    worst: 'Withdraw its own complaint, or stay silent, which leads to the panel. A settlement needs both sides',
+    worst:
+      'Withdraw its own complaint, or one that it filed for somebody who has not taken it over. Stay silent, which leads to the panel. A settlement needs both sides',
     functions: {
       GrievanceRail: 'answer citeEvidence commitEvidence settle takeOver withdraw',
       GrievanceOrders: 'apologise',
     },
+    harms: { victims: ['complainant', 'arbiter'], functions: { GrievanceRail: 'withdraw' } },
   },
   holder: {
     name: 'holder or recipient',
     term: 'Whoever owns a cover, a deposit, an award, a project or a credential, and any account that it has approved for its tokens',
-    worst: 'Give away, redirect or give up what that one account owns',
+    worst:
+      'Give away, redirect or give up what that one account owns. A cancelled cover earns its pool only the fee. A project that leaves can shift the match, and a proposal that disqualifies it then fails, with all other calls of that proposal',
     functions: {
       CoverPools: 'cancel collect safeBatchTransferFrom safeTransferFrom',
       Facilities: 'collect',
@@ -267,12 +332,14 @@ export const keys = {
       CompetenceCredentials: 'revoke',
       PasskeyAccounts: 'execute stopRecovery trust',
     },
+    harms: { victims: ['investor', 'project'], functions: { CoverPools: 'cancel', QuadraticRound: 'leaveRound' } },
   },
   trusted: {
     name: 'trusted person',
     term: 'Named by the owner of a passkey account, until that names others',
     worst: 'Nothing, unless it is the only one: then it can take the account if the owner misses the delay',
     functions: { PasskeyAccounts: 'support' },
+    harms: { victims: ['holder'], functions: { PasskeyAccounts: 'support' } },
   },
   tokenIssuer: {
     name: 'issuer of the token',
@@ -283,10 +350,32 @@ export const keys = {
 
 export type KeyId = keyof typeof keys
 
-/** No key can call these: only the contract that is named. */
-export const contractDoors: readonly Pick<Key, 'name' | 'functions'>[] = [
+/** Functions that no key can call: only the contract that is named. */
+export interface Door extends Pick<Key, 'name' | 'worst' | 'functions'> {
+  caller: 'vote' | 'contract' | 'nobody'
+}
+
+export const contractDoors: readonly Door[] = [
+  {
+    name: 'the role ADMIN',
+    caller: 'vote',
+    worst:
+      'Give any role to anybody, or close a contract to all roles. `updateAuthority` reaches the `setAuthority` of each contract, which puts it under another manager',
+    functions: {
+      AccessManager:
+        'grantRole labelRole revokeRole setGrantDelay setRoleAdmin setRoleGuardian setTargetAdminDelay setTargetClosed setTargetFunctionRole updateAuthority',
+    },
+  },
+  {
+    name: 'the holder of a role',
+    caller: 'vote',
+    worst: 'What that role may, now or after a delay. The ADMIN can cancel what another has scheduled',
+    functions: { AccessManager: 'cancel execute schedule' },
+  },
   {
     name: 'the Safe, by a decision of the seats',
+    caller: 'vote',
+    worst: 'Change who holds the seats, how many votes a call needs, and what no decision may break',
     functions: {
       NexusValidationModule: 'grantSeat renewSeat replaceSeat vacateSeat',
       NexusGuard: 'checkTransaction',
@@ -296,6 +385,9 @@ export const contractDoors: readonly Pick<Key, 'name' | 'functions'>[] = [
   },
   {
     name: "a rail's timelock, by a vote of its members",
+    caller: 'vote',
+    worst:
+      "Remove members, withdraw endorsements, and spend the rail's budget in every period. With the seats' consent, change the rail's rules and spend its whole treasury",
     functions: {
       RailBook:
         'disablePack enablePack endorse setCharter setFee setLeastLevel setTrack setWeights withdrawEndorsement',
@@ -308,7 +400,11 @@ export const contractDoors: readonly Pick<Key, 'name' | 'functions'>[] = [
   },
   {
     name: 'another contract of the suite',
+    caller: 'contract',
+    worst:
+      'Only what the line of the call that reached it says. A stranger who calls `RailBook` as a governor or timelock changes only the records of its own address',
     functions: {
+      AccessManager: 'consumeScheduledOp',
       NexusValidationModule: 'beginReplacement completeReplacement stopReplacement',
       RailBook: 'noteBallot noteDeparture noteQuorum open',
       RailTimelock: 'cancel executeBatch scheduleBatch',
@@ -317,6 +413,16 @@ export const contractDoors: readonly Pick<Key, 'name' | 'functions'>[] = [
       QuadraticRound: 'cancel endHold hold',
       RoundCredits: 'cast recount setOffer',
       Distribution: 'initialize',
+    },
+  },
+  {
+    name: 'nobody',
+    caller: 'nobody',
+    worst: 'Nothing: they revert once the factory has opened the rail',
+    functions: {
+      RailGovernor: 'initialize onERC1155BatchReceived onERC1155Received onERC721Received',
+      RailMembership: 'initialize',
+      RailTimelock: 'execute initialize',
     },
   },
 ]
