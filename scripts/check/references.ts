@@ -90,7 +90,8 @@ function readExports(root: string): Map<string, string> {
 
 /** The commands with which a lazy import runs. Undefined if it can run with any, or without one. */
 function findGate(file: string, code: string, imported: string): string[] | undefined {
-  if (file === COMMANDS) return /^services\/cli\/src\/(?:legacy\/)?([^/]+)\//.exec(imported)?.slice(1)
+  const folders = file === COMMANDS && /^services\/cli\/src\/(?:legacy\/)?([^/]+)\//.exec(imported)?.slice(1)
+  if (folders) return folders.map(folder => (folder === 'grievance' ? 'complaint' : folder))
   // A role starts its service for its own command, and in a node.
   const own = basename(file) === 'role.ts' ? findAll(code, /\bcommand: \['([a-z-]+)'/g) : []
   return own.length > 0 ? [...own, 'node'] : undefined

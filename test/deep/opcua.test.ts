@@ -212,7 +212,7 @@ describe('A gateway that reads an OPC UA server', function () {
       NEXUS_PACKAGES: packagesFolder(),
     }
     const main = process.env['NEXUS_MAIN'] ?? 'services/cli/src/main.ts'
-    const args = ['--disable-warning=ExperimentalWarning', main, 'station', 'doctor', '--dir', folder, '--json']
+    const args = ['--disable-warning=ExperimentalWarning', main, 'node', 'doctor', '--dir', folder, '--json']
     const { stdout, stderr } = await new Promise<{ stdout: string; stderr: string }>(resolve =>
       execFile(process.execPath, args, { env }, (_, stdout, stderr) => resolve({ stdout, stderr })),
     )

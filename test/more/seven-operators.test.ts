@@ -164,7 +164,15 @@ describe('seven operators that a decision of the NVM names', () => {
 
   it('go on when one loses its disk, which signs nothing twice after an older backup', async () => {
     const lost = node(2)
-    await operators.command('backup', '--config', path.join(lost.folder, 'relayer.json'), '--out', 'backup', '--json')
+    await operators.command(
+      'node',
+      'backup',
+      '--config',
+      path.join(lost.folder, 'relayer.json'),
+      '--out',
+      'backup',
+      '--json',
+    )
     const passphrase = path.join(world.folder, 'passphrase')
     cpSync(path.join(lost.folder, 'passphrase'), passphrase)
     const [missed, signed] = [await pack(9), await pack(10)]
@@ -172,7 +180,7 @@ describe('seven operators that a decision of the NVM names', () => {
     await untilAnchored(missed)
     await lost.stop()
     rmSync(lost.folder, { recursive: true })
-    await operators.command('restore', 'backup', '--passphrase', passphrase, '--dir', 'restored', '--json')
+    await operators.command('node', 'restore', 'backup', '--passphrase', passphrase, '--dir', 'restored', '--json')
     nodes[2] = operators.moved(lost, 'restored')
     await node(2).start()
     const other = await twin(10)

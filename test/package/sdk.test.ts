@@ -99,12 +99,11 @@ describe('the SDK of the installed package', () => {
     it('runs them, and has the exports of a checkout', () => {
       const found = run(`
         import * as sdk from 'nexus'
-        import * as deep from 'nexus/dist/services/lib/src/index.js'
         import about from 'nexus/package.json' with { type: 'json' }
         const { ok } = await sdk.checkPack(${JSON.stringify(fixture('rain.zip'))})
         const { paid } = sdk.payoutAt(${JSON.stringify(document())}, '6.4')
-        console.log(JSON.stringify([ok, String(paid), Object.keys(sdk), deep === sdk, about.name]))`)
-      expect(found).to.deep.equal([true, '50000000000', Object.keys(sdk), true, 'nexus'])
+        console.log(JSON.stringify([ok, String(paid), Object.keys(sdk), about.name]))`)
+      expect(found).to.deep.equal([true, '50000000000', Object.keys(sdk), 'nexus'])
     })
 
     it('installs no hook, listener or global, and starts nothing, when it is imported', () => {

@@ -86,8 +86,8 @@ nexus keeper --config keeper/keeper.json &
     sh: [
       'nexus credential issue $ARBITERS --until 2030-03-01 --reason "certified mediators"\n',
       'nexus deploy mint $ARBITERS --amount "500 nxUSD"\n',
-      'nexus grievance arbiters join --key-env ARBITER_KEY\n',
-      'nexus grievance arbiters enlist $ARBITER\n',
+      'nexus complaint arbiters join --key-env ARBITER_KEY\n',
+      'nexus complaint arbiters enlist $ARBITER\n',
     ],
   },
   '6. The six institutions': {

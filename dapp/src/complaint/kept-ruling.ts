@@ -4,7 +4,7 @@ import type { Address, Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { storage } from '../ui/storage.ts'
 
-/** The ruling that an arbiter committed to, as `nexus grievance commit` writes it: `nexus grievance reveal` reads it too. */
+/** The ruling that an arbiter committed to, as `nexus complaint commit` writes it: `nexus complaint reveal` reads it too. */
 export interface RulingFile extends Omit<CommittedRuling, 'caseId'> {
   caseId: string
   /** Earlier pages kept only their hash. */

@@ -38,7 +38,7 @@ export async function findVote(suite: Suite, wallet: Wallet, seat: Seat): Promis
 
 export const voteName = (ruling: number) => (ruling === hearingVotes.void ? 'void' : 'uphold')
 
-/** As `nexus grievance commit` and `nexus dispute commit` write it, so that their `reveal` reads it. */
+/** As `nexus complaint commit` and `nexus dispute commit` write it, so that their `reveal` reads it. */
 export function toVoteFile(vote: RulingFile, aepId: Hex | undefined): string {
   const { ruling, reasons, salt } = vote
   return JSON.stringify(aepId ? { aepId, vote: voteName(ruling), reasons, salt } : vote, null, 2)

@@ -97,7 +97,7 @@ export const commands: Record<string, Entry> = {
     summary: 'Check rain gauges, and run the gateway that collects their readings',
     load: ([name = ''] = []) => {
       if (['status', 'visit'].includes(name)) return import('./station/loggers.ts')
-      if (['init', 'add', 'accept', 'run', 'doctor', 'deliver'].includes(name)) return import('./station/bridge.ts')
+      if (['init', 'add', 'accept', 'run', 'deliver'].includes(name)) return import('./station/bridge.ts')
       return import('./station/command.ts')
     },
   },
@@ -171,7 +171,7 @@ export const commands: Record<string, Entry> = {
     summary: 'Dispute false evidence before it pays, and rule on it',
     load: () => import('./dispute/command.ts'),
   },
-  grievance: {
+  complaint: {
     job: 'govern',
     summary: 'File a complaint, answer it, settle it, rule on it or appeal',
     load: () => import('./grievance/command.ts'),

@@ -11,7 +11,7 @@ const placeInGuide = (item: Command | Option): number =>
   item instanceof Command ? guideCommands.findIndex(used => `nexus ${used} `.startsWith(`${fullName(item)} `)) : -1
 
 export const helpLayout: HelpConfiguration = {
-  // Commander would add a command's former name to both.
+  // Commander would add a command's other name to both.
   commandUsage: command => `${fullName(command)} ${command.usage()}`,
   subcommandTerm: command => command.name(),
   // Lists of commands are short; the help of each command has its whole description.

@@ -1,7 +1,7 @@
 import type { Argument, Command } from 'commander'
 import { releasedName, shownName } from './aliases.ts'
 import { commands, jobs } from './commands.ts'
-import { hiddenCommands, LEGACY_HEADING } from './shared/define.ts'
+import { LEGACY_HEADING } from './shared/define.ts'
 import { exampleOf } from './shared/example.ts'
 
 export interface Reference {
@@ -35,9 +35,7 @@ function row({ name, command }: Reference): string {
 async function sections(isWanted: (job: string, leaf: Command) => boolean): Promise<string[]> {
   const found: string[] = []
   for (const [name, { load, job }] of Object.entries(commands)) {
-    const leaves = leavesOf((await load()).command()).filter(
-      ({ command }) => isWanted(job, command) && !hiddenCommands.has(command),
-    )
+    const leaves = leavesOf((await load()).command()).filter(({ command }) => isWanted(job, command))
     if (leaves.length > 0)
       found.push(
         [`### nexus ${shownName(name)}`, '| Command | What it does |', '|---|---|', ...leaves.map(row)].join('\n'),

@@ -23,6 +23,17 @@ function exitStatus(error: unknown, asText: boolean): ExitCode {
 /** Subcommands built elsewhere take over the way help and errors are printed here. */
 function inherit(parent: Command): void {
   for (const command of parent.commands) inherit(command.copyInheritedSettings(parent))
+  if (parent.commands.length > 0 && parent.registeredArguments.length === 0) refuseUnknownCommands(parent)
+}
+
+/**
+ * Has a command that also runs by itself, such as `keeper`, suggest its nearest subcommand. Commander would report too many
+ * arguments, and has no public way to make the suggestion.
+ */
+function refuseUnknownCommands(parent: Command): void {
+  parent.allowExcessArguments().hook('preAction', (_, running) => {
+    if (running === parent && parent.args.length > 0) Reflect.get(parent, 'unknownCommand').call(parent)
+  })
 }
 
 /** A command that is not loaded. A mistyped name is corrected to either of its names. */

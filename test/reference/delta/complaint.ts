@@ -52,13 +52,13 @@ async function holdHearing(world: City, instance: number, rulings: readonly (num
     await hear(world, who, 'complaint.commit')
     const ruling = rulings[n] === 0 ? '--dismiss' : `--uphold ${rulings[n]}`
     if (present.includes(who))
-      await run(world, `grievance commit 1 --file ${who}/vote.json ${ruling} --reasons-file reasons.md --yes`, who)
+      await run(world, `complaint commit 1 --file ${who}/vote.json ${ruling} --reasons-file reasons.md --yes`, who)
     else world.losses.push(`${who} ignored a hearing, and paid its penalty`)
   }
   if (present.length < names.length) await passTime(world, 1_000 * (present.length > 0 ? commitBy : revealBy))
   for (const who of present) {
     await hear(world, who, 'complaint.reveal')
-    await run(world, `grievance reveal 1 --file ${who}/vote.json --yes`, who)
+    await run(world, `complaint reveal 1 --file ${who}/vote.json --yes`, who)
   }
 }
 
@@ -69,7 +69,7 @@ export async function hearComplaint(world: City): Promise<void> {
   network.write('claim.txt', 'Nobody told us that the cover pays by the gauges.')
   network.write('reasons.md', 'We have read the leaflet.')
   const claim = `--respondent ${network.addressIn('clerk')} --rail 1 --compensation "${usdc(CLAIM)}" --claim-file claim.txt`
-  await run(world, `grievance open ${claim} --yes`, 'complainant')
+  await run(world, `complaint open ${claim} --yes`, 'complainant')
   await hear(world, 'clerk', 'complaint.answer')
   // The watcher reads their lists at each look, so they are its contacts only for the hearing.
   const contacts = readFileSync(network.file('contacts.csv'), 'utf8')
@@ -80,7 +80,7 @@ export async function hearComplaint(world: City): Promise<void> {
   for (const [instance, rulings] of listRulings(schedule).entries()) {
     if (instance > 0 && appeals) {
       await hear(world, 'complainant', 'complaint.appeal', 4)
-      await run(world, 'grievance appeal 1 --yes', 'complainant')
+      await run(world, 'complaint appeal 1 --yes', 'complainant')
     }
     await holdHearing(world, instance, rulings)
   }

@@ -45,8 +45,8 @@ export async function deployNetwork(world: City): Promise<void> {
       funding: { premiums: usdc(insured), bonds: usdc(3 * insured), gas: '20' },
     },
   })
-  for (const who of ARBITERS) await run(world, 'grievance arbiters join --yes', who)
-  await run(world, `grievance give "${usdc(RESERVE)}" --yes`, 'admin')
+  for (const who of ARBITERS) await run(world, 'complaint arbiters join --yes', who)
+  await run(world, `complaint give "${usdc(RESERVE)}" --yes`, 'admin')
   for (const gauge of GAUGES) await announceGauge(world, gauge)
 }
 

@@ -7,7 +7,8 @@ const RENAMED = [
   ['pool offer ', 'pool create --allow-unmeasured '],
   ['pool withdraw ', 'pool collect '],
   ['commons fund 1 ', 'commons fund "1 base unit" '],
-  ['grievance bonds post 1 ', 'grievance bonds post "1 base unit" '],
+  ['grievance bonds post 1 ', 'complaint bonds post "1 base unit" '],
+  ['grievance ', 'complaint '],
   ['fiat deposit 1 ', 'fiat deposit "1 base unit" '],
 ] as const
 

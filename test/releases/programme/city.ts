@@ -51,7 +51,7 @@ export async function beginVotes(user: User): Promise<void> {
   for (const [n, name] of ['ANA', 'BEN'].entries())
     await user.type(`as ${name}; nexus residents vote $CITY_ROUND 0=4 1=1 --code ${codes[n]} --yes`)
 
-  await user.type('nexus pool guarantee $CITY_POOL --as-calls > guarantee.json')
+  await user.type('nexus pool list-for-compensation $CITY_POOL --as-calls > guarantee.json')
   const opened = await user.type(
     'as SEAT1; nexus nvm open --seat 1 --calls guarantee.json --reason "The town stands behind this pool" --yes',
   )

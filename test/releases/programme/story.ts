@@ -13,7 +13,7 @@ async function startNetwork(user: User): Promise<void> {
   }))
   await user.type('fill network.json')
   await user.follow('guide/2-network', 'Apply it, and run the node')
-  for (const name of ARBITERS) await user.type(`as ${name}; nexus grievance arbiters join --yes`)
+  for (const name of ARBITERS) await user.type(`as ${name}; nexus complaint arbiters join --yes`)
   await user.type('as ADMIN')
 }
 

@@ -35,7 +35,7 @@ describe('the page for somebody who did not get a payout (long)', () => {
     await writeFile(world.file('claim.txt'), 'The rain took my roof. My cover paid nothing.\n')
     await writeFile(world.file('gauge.jpg'), Uint8Array.of(0xff, 0xd8, 0xff))
     // the insurer's bond does not do: the commons pays the rest
-    await world.act(underwriter, 'grievance', 'bonds', 'post', '400 nxUSD')
+    await world.act(underwriter, 'complaint', 'bonds', 'post', '400 nxUSD')
     await world.act(governor, 'commons', 'announce', 'compensation-limit', '5000 nxUSD', '--reason', 'for households')
     await world.act(governor, 'commons', 'fund', '900 nxUSD', '--origin', 'a gift')
     atFirst = await world.balance(world.household)
@@ -43,7 +43,7 @@ describe('the page for somebody who did not get a payout (long)', () => {
   after(() => world?.stop())
 
   const toDeadline = async () => {
-    const { deadline } = (await world.look('grievance', 'show', '1')).json()
+    const { deadline } = (await world.look('complaint', 'show', '1')).json()
     await world.clock.moveTo(Date.parse(deadline) / 1000)
   }
   /** The events that must happen before the commands that follow such a comment. */

@@ -22,11 +22,11 @@ import { type ComplaintWorld, startComplaints } from './complaint-world.ts'
 const DAY = 86_400
 
 // The tests follow the same cases, so each needs those before it.
-describe('what `nexus grievance` says of deadlines and money (long)', () => {
+describe('what `nexus complaint` says of deadlines and money (long)', () => {
   const { governor, underwriter, arbiters } = accounts
   let world: ComplaintWorld
-  const does = (...args: string[]) => world.act(world.household, 'grievance', ...args)
-  const show = async (caseId: string) => (await world.look('grievance', 'show', caseId)).json()
+  const does = (...args: string[]) => world.act(world.household, 'complaint', ...args)
+  const show = async (caseId: string) => (await world.look('complaint', 'show', caseId)).json()
   const next = async (caseId: string): Promise<string> => (await show(caseId)).nextStep
   const lastEventAt = async (caseId: string) => Date.parse((await show(caseId)).timeline.at(-1).at) / 1000
   async function wait(days: number): Promise<void> {
@@ -39,7 +39,7 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
     return does('open', '--respondent', underwriter.address, '--compensation', '800 nxUSD', ...files)
   }
   async function refusedCollect() {
-    const args = ['grievance', 'collect', world.household.address, '--key-env', 'THE_KEY', '--yes', '--json']
+    const args = ['complaint', 'collect', world.household.address, '--key-env', 'THE_KEY', '--yes', '--json']
     return (await world.nexus(governor, ...args, ...world.on)).error()
   }
 
@@ -102,15 +102,15 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
       .and.to.include(revealBy)
     const [seat] = (await show('1')).seats
     const arbiter = arbiters.find(one => one.address === seat.arbiter) ?? expect.fail('no panel')
-    expect(await noticesTo(arbiter.address)).to.match(/^Decide on complaint 1 as an arbiter.*grievance commit/s)
+    expect(await noticesTo(arbiter.address)).to.match(/^Decide on complaint 1 as an arbiter.*complaint commit/s)
     const vote = ['1', '--file', world.file('vote.json')]
-    await world.act(arbiter, 'grievance', 'commit', ...vote, '--uphold', '3', '--reasons-file', world.file('claim.txt'))
+    await world.act(arbiter, 'complaint', 'commit', ...vote, '--uphold', '3', '--reasons-file', world.file('claim.txt'))
     await wait(7)
     expect(await next('1'))
       .to.include(`now, ${revealBy}`)
       .and.not.to.include('complaint commit')
-    expect(await noticesTo(arbiter.address)).to.match(/^Open your vote on complaint 1.*grievance reveal/s)
-    await world.act(arbiter, 'grievance', 'reveal', ...vote)
+    expect(await noticesTo(arbiter.address)).to.match(/^Open your vote on complaint 1.*complaint reveal/s)
+    await world.act(arbiter, 'complaint', 'reveal', ...vote)
     await does('advance', '1')
   })
 
@@ -182,15 +182,15 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
     const [seat] = (await show('3')).seats
     const arbiter = arbiters.find(one => one.address === seat.arbiter) ?? expect.fail('no panel')
     const vote = ['3', '--file', world.file('vote-3.json')]
-    await world.act(arbiter, 'grievance', 'commit', ...vote, '--uphold', '4', '--reasons-file', world.file('claim.txt'))
+    await world.act(arbiter, 'complaint', 'commit', ...vote, '--uphold', '4', '--reasons-file', world.file('claim.txt'))
     await wait(7)
-    await world.act(arbiter, 'grievance', 'reveal', ...vote)
+    await world.act(arbiter, 'complaint', 'reveal', ...vote)
     await does('advance', '3')
     expect(await next('3')).to.include(shortage)
     const awarded = async () =>
       findAward(await viewCase({ client: world.rpc.client, manifest: world.manifest }, 3n)).awardedAssets
     expect(await awarded()).to.equal(800_000_000n)
-    const appeal = ['grievance', 'appeal', '3', ...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+    const appeal = ['complaint', 'appeal', '3', ...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
     const refused = (await world.nexus(world.household, ...appeal)).error()
     expect(refused).to.deep.include({ code: 'appeal-unheard', details: { caseId: '3', risk: 'allowUnheard' } })
     expect(refused.message).to.match(/can cancel what you were awarded.* add --allow-unheard\.$/)
@@ -219,7 +219,7 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
   })
 
   it('promises no ruling where too few arbiters are listed', async () => {
-    for (const arbiter of arbiters.slice(2)) await world.act(arbiter, 'grievance', 'arbiters', 'resign')
+    for (const arbiter of arbiters.slice(2)) await world.act(arbiter, 'complaint', 'arbiters', 'resign')
     const shortage = 'a panel needs 3 arbiters, and 2 can be drawn'
     expect((await open('4.salt')).json().effects.warning).to.include(shortage)
     expect(await next('4'))

@@ -89,20 +89,20 @@ export async function startComplaints(arbiters: readonly Account[] = accounts.ar
       until,
       zeroHash,
     ])
-    await act(arbiter, 'grievance', 'arbiters', 'join')
+    await act(arbiter, 'complaint', 'arbiters', 'join')
   }
   await clock.moveBy(7 * DAY)
-  for (const arbiter of arbiters) await act(sponsor, 'grievance', 'arbiters', 'enlist', arbiter.address)
+  for (const arbiter of arbiters) await act(sponsor, 'complaint', 'arbiters', 'enlist', arbiter.address)
 
   /** Every arbiter of a case votes to give three quarters of the claim. */
   async function decide(caseId: string): Promise<void> {
-    const { seats } = (await world.look('grievance', 'show', caseId)).json()
+    const { seats } = (await world.look('complaint', 'show', caseId)).json()
     const seated = arbiters.filter(({ address }) => seats.some((one: { arbiter: Hex }) => one.arbiter === address))
     expect(seated).to.have.length(3)
     const votes = (one: Account) => ['--file', file(`${one.address}.json`)]
     for (const one of seated)
-      await act(one, 'grievance', 'commit', caseId, '--uphold', '3', '--reasons-file', file('claim.txt'), ...votes(one))
-    for (const one of seated) await act(one, 'grievance', 'reveal', caseId, ...votes(one))
+      await act(one, 'complaint', 'commit', caseId, '--uphold', '3', '--reasons-file', file('claim.txt'), ...votes(one))
+    for (const one of seated) await act(one, 'complaint', 'reveal', caseId, ...votes(one))
   }
   const balance = (account: Account) =>
     rpc.client.readContract({ address: asset, abi: erc20Abi, functionName: 'balanceOf', args: [account.address] })

@@ -85,7 +85,7 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     await writeFile(reader.file('claim.txt'), 'It paid too little.\n')
     await reader.run('nexus deploy mint $FILER --amount "10 nxUSD"')
     const complain =
-      'nexus grievance open --about policy:$COVER --for $HOLDER --claim-file claim.txt --key-env FILER_KEY'
+      'nexus complaint open --about policy:$COVER --for $HOLDER --claim-file claim.txt --key-env FILER_KEY'
     const { effects } = JSON.parse(await reader.run(`${complain} --json`))
     expect(effects.respondent).to.equal(reader.names['DEPLOYER'])
   }

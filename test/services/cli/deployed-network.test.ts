@@ -157,7 +157,7 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
 
   it('warns before a complaint that nobody can hear, and before a hand-over that comes too early', async () => {
     await writeFile(file('early.txt'), 'No payout.\n')
-    const open = ['grievance', 'open', '--respondent', insurer.address, '--claim-file', 'early.txt', '--dry-run']
+    const open = ['complaint', 'open', '--respondent', insurer.address, '--claim-file', 'early.txt', '--dry-run']
     expect((await attempt(deployer, ...open)).stderr).to.match(/warning +A panel needs 3 arbiters, and 0 can be drawn/)
     await writeSeats()
     const { stderr } = await attempt(deployer, 'deploy', 'hand-over', 'seats.json', '--dry-run')
@@ -209,13 +209,13 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     expect(await send(office, 'credential', 'issue', ...all, ...credential)).to.include(`credential 8: ${all[7]}`)
     expect(await send(office, 'credential', 'issue', ...all, ...credential)).to.include('already')
     await send(deployer, 'deploy', 'mint', ...all, '--amount', '500 nxUSD')
-    for (const arbiter of arbiters) await send(arbiter, 'grievance', 'arbiters', 'join')
+    for (const arbiter of arbiters) await send(arbiter, 'complaint', 'arbiters', 'join')
     await clock((await now()) + 7 * DAY)
-    for (const address of all.slice(0, 7)) await send(household, 'grievance', 'arbiters', 'enlist', address)
+    for (const address of all.slice(0, 7)) await send(household, 'complaint', 'arbiters', 'enlist', address)
     const found = await missing()
     expect(found).not.to.have.any.keys('issuer', 'arbiters')
     expect(found['appeals']?.found).to.match(/^7 arbiters can be drawn; 8 are needed/)
-    await send(household, 'grievance', 'arbiters', 'enlist', ...all.slice(7))
+    await send(household, 'complaint', 'arbiters', 'enlist', ...all.slice(7))
     expect(await missing()).not.to.have.any.keys('appeals')
   })
 
@@ -258,7 +258,7 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
 
   it('makes the Safe the only issuer of arbiters, lists them, and is complete then', async () => {
     await send(deployer, 'commons', 'fund', '5000 nxUSD', '--origin', 'a gift')
-    await send(deployer, 'grievance', 'give', '400 nxUSD')
+    await send(deployer, 'complaint', 'give', '400 nxUSD')
     const written = JSON.parse(await readFile(file('seats.json'), 'utf8'))
     await writeFile(file('named.json'), JSON.stringify({ ...written, arbiterIssuers: [office.address] }))
     expect((await attempt(deployer, 'deploy', 'hand-over', 'named.json', '--dry-run')).stderr)
@@ -324,8 +324,8 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     await writeFile(file('claim.txt'), 'The rain took my roof.\n')
     await clock(FILED_AT - 3) // the approval is a block of its own
     const claim = ['--respondent', insurer.address, '--compensation', '800 nxUSD', '--claim-file', 'claim.txt']
-    await send(household, 'grievance', 'open', ...claim)
-    const advance = ['grievance', 'advance', '1']
+    await send(household, 'complaint', 'open', ...claim)
+    const advance = ['complaint', 'advance', '1']
     await clock(FILED_AT + 3 * DAY)
     await send(household, ...advance)
     expect((await refusal(household, ...advance)).code).to.equal('draw-not-ready')
@@ -333,17 +333,17 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     expect((await refusal(household, ...advance)).message).to.include(`/public/${quicknet.round},`)
     await send(household, ...advance, '--signature', quicknet.signature)
 
-    const drawn: { arbiter: Address }[] = (await look('grievance', 'show', '1')).seats
+    const drawn: { arbiter: Address }[] = (await look('complaint', 'show', '1')).seats
     const panel = arbiters.filter(({ address }) => drawn.some(({ arbiter }) => arbiter === address))
     expect(panel).to.have.length(3)
     const vote = ({ address }: Person) => ['1', '--file', `${address}.json`]
     for (const arbiter of panel)
-      await send(arbiter, 'grievance', 'commit', ...vote(arbiter), '--uphold', '3', '--reasons-file', 'claim.txt')
-    for (const arbiter of panel) await send(arbiter, 'grievance', 'reveal', ...vote(arbiter))
+      await send(arbiter, 'complaint', 'commit', ...vote(arbiter), '--uphold', '3', '--reasons-file', 'claim.txt')
+    for (const arbiter of panel) await send(arbiter, 'complaint', 'reveal', ...vote(arbiter))
     await send(household, ...advance)
     await clock((await now()) + 3 * DAY)
     await send(household, ...advance)
-    await send(office, 'grievance', 'collect', household.address)
+    await send(office, 'complaint', 'collect', household.address)
     // three quarters of the claim from the commons, and the bond
     expect(await balanceOf(household)).to.equal(610n * UNIT)
   })

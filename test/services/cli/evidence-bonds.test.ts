@@ -93,10 +93,13 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
     poolId = pool.poolId
     await pool.deposit('junior', depositors[1], 10n * OFFERED)
     const id = toHex(poolId, { size: 32 })
-    expect(await w.refused(governor, 'pool', 'guarantee', id)).to.equal('Pools_NotStarted')
+    expect(await w.refused(governor, 'pool', 'list-for-compensation', id)).to.equal('Pools_NotStarted')
     await w.clock.moveTo(startsAt)
     coverId = await pool.buy(offered, household.address, OFFERED)
-    await w.act(governor, 'pool', 'list', id)
+    const block = await w.rpc.client.getBlockNumber({ cacheTime: 0 })
+    const asked = await w.nexus(governor, 'pool', 'list', id, ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')
+    expect([asked.status, await w.rpc.client.getBlockNumber({ cacheTime: 0 })], '`pool list` sends').to.eql([2, block])
+    await w.act(governor, 'pool', 'list-for-compensation', id)
   })
   after(() => w?.stop())
 
@@ -108,7 +111,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
     const { sent, transactions, effects } = again.json()
     expect([again.status, sent, transactions, effects.poolId]).to.deep.equal([0, false, [], id])
     const since = `Pool ${id} has been listed since ${formatUtcSeconds(effects.listedAt)}`
-    expect(await w.read('pool', 'guarantee', id, '--dry-run')).to.contain(`${since}; nothing to do`)
+    expect(await w.read('pool', 'list-for-compensation', id, '--dry-run')).to.contain(`${since}; nothing to do`)
     const asCalls = await list('--as-calls')
     expect([asCalls.json()[0].function, asCalls.stderr.includes(`warning: ${since}`)]).to.deep.equal(['listPool', true])
     expect(await w.rpc.client.getBlockNumber({ cacheTime: 0 })).to.equal(block)

@@ -60,7 +60,7 @@ describe('bonds and disputes by command, with the contracts of the third release
     await pool.deposit('junior', depositors[1], 10n * SUM)
     await w.clock.moveTo(startsAt)
     const coverId = await pool.buy(offered, household.address, SUM)
-    await w.act(governor, 'pool', 'list', toHex(pool.poolId, { size: 32 }))
+    await w.act(governor, 'pool', 'list-for-compensation', toHex(pool.poolId, { size: 32 }))
     const { tokens } = (await w.look('operator', 'stakes')).json()
     expect(tokens[0].feeds).to.deep.equal([{ feedId, coverAssets: `${SUM}`, duringDisputeAssets: null }])
 

@@ -23,7 +23,7 @@ const abis: Record<string, Abi> = {
 /** Functions of OpenZeppelin's AccessManaged. No command calls them. */
 const managed = ['authority', 'setAuthority', 'isConsumingScheduledOp']
 
-/** The subcommands of `nexus grievance` that call each external function. A comment says why a function has none. */
+/** The subcommands of `nexus complaint` that call each external function. A comment says why a function has none. */
 const commandsByFunction: Record<string, Record<string, string[]>> = {
   GrievanceDesk: {
     setTerms: ['set-terms'],

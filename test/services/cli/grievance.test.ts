@@ -17,7 +17,7 @@ const DAY = 86_400
 const UNIT = 1_000_000n
 const hash = (text: string) => keccak256(stringToBytes(text))
 
-describe('nexus grievance', () => {
+describe('nexus complaint', () => {
   let world: RecordsWorld
   if (!insurer) throw new Error('too few accounts')
 
@@ -60,26 +60,26 @@ describe('nexus grievance', () => {
   const mine = async (blocks: number) => {
     for (let i = 0; i < blocks; i++) await world.rpc.request('evm_mine')
   }
-  const show = async (caseId: number) => (await world.look('grievance', 'show', `${caseId}`)).json()
+  const show = async (caseId: number) => (await world.look('complaint', 'show', `${caseId}`)).json()
   const write = async (name: string, text: string) => {
     await writeFile(world.file(name), text)
     return world.file(name)
   }
   const open = async (name: string, ...more: string[]) => [
-    ...['grievance', 'open', '--respondent', insurer.address, '--compensation', '800 nxUSD'],
+    ...['complaint', 'open', '--respondent', insurer.address, '--compensation', '800 nxUSD'],
     ...['--claim-file', await write('claim.txt', 'The drought was there; the payout was not.')],
     ...['--salt-file', world.file(`${name}.salt`), ...more],
   ]
   const toDeadline = async (caseId: number) => world.clock.moveTo(Date.parse((await show(caseId)).deadline) / 1000)
 
   it('lets arbiters join, and lists them a week later', async () => {
-    for (const one of arbiters) await world.act(one, 'grievance', 'arbiters', 'join')
-    expect(await world.refused(arbiters[0], 'grievance', 'arbiters', 'enlist', arbiters[0].address)).to.equal(
+    for (const one of arbiters) await world.act(one, 'complaint', 'arbiters', 'join')
+    expect(await world.refused(arbiters[0], 'complaint', 'arbiters', 'enlist', arbiters[0].address)).to.equal(
       'Arbiters_TooEarly',
     )
     await world.clock.moveBy(7 * DAY)
-    for (const one of arbiters) await world.act(stranger, 'grievance', 'arbiters', 'enlist', one.address)
-    const all = (await world.look('grievance', 'arbiters', 'list')).json()
+    for (const one of arbiters) await world.act(stranger, 'complaint', 'arbiters', 'enlist', one.address)
+    const all = (await world.look('complaint', 'arbiters', 'list')).json()
     expect(all.map((one: { listed: boolean }) => one.listed)).to.deep.equal([true, true, true, true])
   })
 
@@ -90,7 +90,7 @@ describe('nexus grievance', () => {
       .to.include('800 nxUSD')
       .and.to.include('10 nxUSD; returned unless the case is dismissed')
     expect(run.stdout).to.match(/nothing was sent/i)
-    expect((await world.look('grievance', 'stats')).json().opened).to.equal(0)
+    expect((await world.look('complaint', 'stats')).json().opened).to.equal(0)
   })
 
   it('takes a case from its filing through answer, panel and appeal to its orders', async () => {
@@ -100,12 +100,12 @@ describe('nexus grievance', () => {
     expect(answering).to.include({ state: 'answering', claimedAssets: `${800n * UNIT}`, answered: false })
     expect(answering.next).to.equal('goes to a panel; the silence is on record')
     const answer = ['--answer-file', await write('answer.txt', 'The index says otherwise.')]
-    await world.act(insurer, 'grievance', 'answer', '1', ...answer, '--salt-file', world.file('answer.salt'))
-    expect(await world.refused(stranger, 'grievance', 'advance', '1')).to.equal('Grievance_TooEarly')
+    await world.act(insurer, 'complaint', 'answer', '1', ...answer, '--salt-file', world.file('answer.salt'))
+    expect(await world.refused(stranger, 'complaint', 'advance', '1')).to.equal('Grievance_TooEarly')
     await toDeadline(1)
-    await world.act(stranger, 'grievance', 'advance', '1')
+    await world.act(stranger, 'complaint', 'advance', '1')
     await mine(45)
-    await world.act(stranger, 'grievance', 'advance', '1')
+    await world.act(stranger, 'complaint', 'advance', '1')
 
     const panelOf = async (instance: number) =>
       (await show(1)).seats
@@ -113,25 +113,25 @@ describe('nexus grievance', () => {
         .map((seat: { arbiter: Hex }) => arbiters.find(one => one.address === seat.arbiter) as Account) as Account[]
     const reasons = await write('reasons.txt', 'The station was read right.')
     const rule = async (who: Account, name: string, ...how: string[]) =>
-      world.act(who, 'grievance', 'commit', '1', ...how, '--reasons-file', reasons, '--file', world.file(name))
+      world.act(who, 'complaint', 'commit', '1', ...how, '--reasons-file', reasons, '--file', world.file(name))
     const [first] = await panelOf(1)
     if (!first) throw new Error('no panel')
     await rule(first, 'first.json', '--dismiss')
-    await world.act(first, 'grievance', 'reveal', '1', '--file', world.file('first.json'))
-    await world.act(stranger, 'grievance', 'advance', '1')
+    await world.act(first, 'complaint', 'reveal', '1', '--file', world.file('first.json'))
+    await world.act(stranger, 'complaint', 'advance', '1')
     expect(await show(1)).to.include({ state: 'appealable', ruling: 'dismissed' })
 
-    expect(await world.refused(stranger, 'grievance', 'appeal', '1')).to.be.a('string') // no tokens, or no party
-    await world.act(household, 'grievance', 'appeal', '1')
+    expect(await world.refused(stranger, 'complaint', 'appeal', '1')).to.be.a('string') // no tokens, or no party
+    await world.act(household, 'complaint', 'appeal', '1')
     await mine(40)
-    await world.act(stranger, 'grievance', 'advance', '1')
+    await world.act(stranger, 'complaint', 'advance', '1')
     const second = await panelOf(2)
     expect(second).to.have.length(3)
     for (const [i, one] of second.entries())
       await rule(one, `second-${i}.json`, '--uphold', i === 0 ? '4' : '3', '--remedies', 'apology')
     for (const [i, one] of second.entries())
-      await world.act(one, 'grievance', 'reveal', '1', '--file', world.file(`second-${i}.json`))
-    await world.act(stranger, 'grievance', 'advance', '1')
+      await world.act(one, 'complaint', 'reveal', '1', '--file', world.file(`second-${i}.json`))
+    await world.act(stranger, 'complaint', 'advance', '1')
     const closed = await show(1)
     expect(closed).to.include({ state: 'closed', outcome: 'upheld', ruling: 'upheld: 75 % of the claim, apology' })
     expect(closed.dueAssets).to.equal(`${600n * UNIT}`)
@@ -142,12 +142,12 @@ describe('nexus grievance', () => {
     ])
 
     const text = ['--text-file', await write('sorry.txt', 'We are sorry.'), '--uri', 'ipfs://sorry']
-    expect(await world.refused(stranger, 'grievance', 'apologise', '1', ...text)).to.equal('Orders_NotRespondent')
-    await world.act(insurer, 'grievance', 'apologise', '1', ...text)
-    await world.act(stranger, 'grievance', 'collect', household.address)
-    const stats = (await world.look('grievance', 'stats')).json()
+    expect(await world.refused(stranger, 'complaint', 'apologise', '1', ...text)).to.equal('Orders_NotRespondent')
+    await world.act(insurer, 'complaint', 'apologise', '1', ...text)
+    await world.act(stranger, 'complaint', 'collect', household.address)
+    const stats = (await world.look('complaint', 'stats')).json()
     expect(stats).to.include({ opened: 1, upheld: 1, appealed: 1, dismissed: 0 })
-    expect(await world.read('grievance', 'show', '1')).to.match(/order +apology: done\n/)
+    expect(await world.read('complaint', 'show', '1')).to.match(/order +apology: done\n/)
   })
 
   it('refuses a ruling that could not be revealed, and never writes over a file that holds a salt', async () => {
@@ -155,7 +155,7 @@ describe('nexus grievance', () => {
     const again = await world.nexus(household, ...(await open('two')), ...world.on, '--key-env', 'THE_KEY', '--yes')
     expect([again.status, again.error().code]).to.deep.equal([2, 'file-exists'])
     const reasons = ['--reasons-file', await write('r.txt', 'r'), '--file', world.file('r.json')]
-    const commit = ['grievance', 'commit', '2', ...reasons, ...world.on, '--key-env', 'THE_KEY', '--yes']
+    const commit = ['complaint', 'commit', '2', ...reasons, ...world.on, '--key-env', 'THE_KEY', '--yes']
     for (const [how, code] of [
       [['--uphold', '4', '--remedies', 'apology'], 'not-requested'],
       [['--uphold', '5'], 'usage'],
@@ -167,7 +167,7 @@ describe('nexus grievance', () => {
       expect([run.status, run.error().code], how.join(' ')).to.deep.equal([2, code])
     }
     await rm(world.file('r.json'), { force: true })
-    expect(await world.refused(arbiters[0], ...['grievance', 'commit', '2', '--dismiss', ...reasons])).to.equal(
+    expect(await world.refused(arbiters[0], ...['complaint', 'commit', '2', '--dismiss', ...reasons])).to.equal(
       'Panels_NotSeated',
     )
   })
@@ -175,13 +175,13 @@ describe('nexus grievance', () => {
   it('settles what both sides signed in one file', async () => {
     const file = ['--file', world.file('settlement.json')]
     const sign = (who: Account, ...more: string[]) =>
-      world.nexus(who, 'grievance', 'sign-settlement', '2', ...file, ...more, ...world.on, '--key-env', 'THE_KEY')
+      world.nexus(who, 'complaint', 'sign-settlement', '2', ...file, ...more, ...world.on, '--key-env', 'THE_KEY')
     const expires = new Date(((await world.clock.nowSeconds()) + 10 * DAY) * 1000).toISOString().replace(/\.\d+Z/, 'Z')
     const words = ['--text', await write('terms.txt', 'No fault.'), '--expires', expires, '--apology']
     expect((await sign(household, ...words)).status).to.equal(0)
     const early = await world.nexus(
       stranger,
-      'grievance',
+      'complaint',
       'settle',
       '2',
       ...file,
@@ -192,20 +192,20 @@ describe('nexus grievance', () => {
     )
     expect(early.error().code).to.equal('not-signed')
     expect((await sign(insurer)).status).to.equal(0)
-    await world.act(stranger, 'grievance', 'settle', '2', ...file)
+    await world.act(stranger, 'complaint', 'settle', '2', ...file)
     expect(await show(2)).to.include({ state: 'closed', outcome: 'settled' })
   })
 
-  const does = (who: Account, ...args: string[]) => world.act(who, 'grievance', ...args)
-  const no = (who: Account, ...args: string[]) => world.refused(who, 'grievance', ...args)
+  const does = (who: Account, ...args: string[]) => world.act(who, 'complaint', ...args)
+  const no = (who: Account, ...args: string[]) => world.refused(who, 'complaint', ...args)
   const bad = async (...args: string[]) => {
-    const run = await world.nexus(governor, 'grievance', ...args, ...world.on, '--key-env', 'THE_KEY', '--yes')
+    const run = await world.nexus(governor, 'complaint', ...args, ...world.on, '--key-env', 'THE_KEY', '--yes')
     expect(run.status, run.stdout).to.equal(2)
     return run.error().code
   }
 
   it('bonds respondents: posted by anyone, there until a notice is over, and then collected', async () => {
-    const bond = async () => (await world.look('grievance', 'bonds', 'show', insurer.address)).json()
+    const bond = async () => (await world.look('complaint', 'bonds', 'show', insurer.address)).json()
     const none = {
       ...{ respondent: insurer.address, bondAssets: '0', claimedAssets: '0', forNewCasesAssets: '0' },
       ...{ noticedAssets: '0', releasableAt: null, owedAssets: '0' },
@@ -223,7 +223,7 @@ describe('nexus grievance', () => {
     const announced = (await bond()).releasableAt
     const leaves = Date.parse(announced) / 1000
     expect(leaves - (await world.clock.nowSeconds())).to.be.within(166 * DAY, 167 * DAY)
-    expect(await world.read('grievance', 'bonds', 'show', insurer.address))
+    expect(await world.read('complaint', 'bonds', 'show', insurer.address))
       .to.include('150 nxUSD')
       .and.to.include(announced)
     expect(await no(insurer, 'bonds', 'announce')).to.equal('Bonds_NoticeGiven')
@@ -241,17 +241,17 @@ describe('nexus grievance', () => {
   })
 
   it('shows the terms of cases, and has the role set others: only what is named changes, and only from then on', async () => {
-    const terms = async (...more: string[]) => (await world.look('grievance', 'terms', ...more)).json()
+    const terms = async (...more: string[]) => (await world.look('complaint', 'terms', ...more)).json()
     const first = await terms()
     expect(first).to.deep.include({ version: 1, arbiterBondAssets: `${500n * UNIT}` })
     expect(first.terms).to.deep.include({ bondAssets: `${10n * UNIT}`, answerSeconds: 14 * DAY, panelSize: 1 })
-    expect(await world.read('grievance', 'terms')).to.match(
+    expect(await world.read('complaint', 'terms')).to.match(
       /bondAssets +10 nxUSD\n.*answerSeconds +1209600 s \(14 days\)/s,
     )
 
     const set = ['set-terms', '--set', 'rewardAssets=0', `answerSeconds=${10 * DAY}`, 'bondAssets=12.50 nxUSD']
     expect(await no(household, ...set)).to.equal('AccessManagedUnauthorized')
-    const printed = await world.nexus(stranger, 'grievance', ...set, ...world.on, '--as-calls')
+    const printed = await world.nexus(stranger, 'complaint', ...set, ...world.on, '--as-calls')
     expect(printed.status, printed.stderr).to.equal(0)
     const next = { ...first.terms, rewardAssets: '0', answerSeconds: 10 * DAY, bondAssets: '12500000' }
     expect(printed.json()).to.deep.equal([{ contract: 'GrievanceDesk', function: 'setTerms', args: [next] }])
@@ -281,16 +281,16 @@ describe('nexus grievance', () => {
     expect(await no(arbiters[0], ...setBond)).to.equal('AccessManagedUnauthorized')
     const { effects } = (await does(governor, ...setBond)).json()
     expect(effects).to.deep.include({ before: `${500n * UNIT}`, bondAssets: `${600n * UNIT}` })
-    expect((await world.look('grievance', 'terms')).json().arbiterBondAssets).to.equal(`${600n * UNIT}`)
+    expect((await world.look('complaint', 'terms')).json().arbiterBondAssets).to.equal(`${600n * UNIT}`)
 
     const [, , , leaving] = arbiters
     await does(leaving, 'arbiters', 'resign')
     expect(await no(stranger, 'arbiters', 'release', leaving.address)).to.equal('Arbiters_TooEarly')
     await world.clock.moveBy(168 * DAY)
     await does(stranger, 'arbiters', 'release', leaving.address)
-    const { owedAssets } = (await world.look('grievance', 'bonds', 'show', leaving.address)).json()
+    const { owedAssets } = (await world.look('complaint', 'bonds', 'show', leaving.address)).json()
     expect(BigInt(owedAssets) >= 500n * UNIT, 'what was bonded, and pay').to.equal(true)
-    const listed = (await world.look('grievance', 'arbiters', 'list')).json()
+    const listed = (await world.look('complaint', 'arbiters', 'list')).json()
     expect(listed.map(({ arbiter }: { arbiter: string }) => arbiter)).not.to.include(leaving.address)
   })
 
@@ -334,11 +334,11 @@ describe('nexus grievance', () => {
     await does(insurer, 'bonds', 'post', '100 nxUSD')
     await does(household, ...(await open('four')).slice(1))
     await does(household, ...(await open('five')).slice(1))
-    const listed = (await world.look('grievance', 'list', '--account', insurer.address)).json()
+    const listed = (await world.look('complaint', 'list', '--account', insurer.address)).json()
     const waiting = listed.cases.filter((one: { state: string }) => one.state === 'answering')
     expect(waiting.map((one: { caseId: string }) => one.caseId)).to.deep.equal(['4', '5'])
     expect(waiting[0]).to.deep.include({ parts: ['respondent'], waitsFor: 'respondent' })
-    expect((await world.look('grievance', 'list')).json().cases).to.have.length(2) // the open ones
+    expect((await world.look('complaint', 'list')).json().cases).to.have.length(2) // the open ones
 
     const file = ['--file', world.file('five.json')]
     const expires = new Date(((await world.clock.nowSeconds()) + 10 * DAY) * 1000).toISOString().replace(/\.\d+Z/, 'Z')
@@ -346,7 +346,7 @@ describe('nexus grievance', () => {
     for (const who of [household, insurer])
       await world.nexus(
         who,
-        'grievance',
+        'complaint',
         'sign-settlement',
         '5',
         ...file,
@@ -358,7 +358,7 @@ describe('nexus grievance', () => {
     expect(await bad('settle', '5', ...file)).to.equal('respondent-pays')
     await does(insurer, 'settle', '5', ...file)
     expect(await show(5)).to.include({ state: 'closed', outcome: 'settled' })
-    const bond = (await world.look('grievance', 'bonds', 'show', insurer.address)).json()
+    const bond = (await world.look('complaint', 'bonds', 'show', insurer.address)).json()
     expect(bond).to.include({ bondAssets: `${100n * UNIT}`, claimedAssets: `${800n * UNIT}` })
   })
 

@@ -307,8 +307,8 @@ describe('rulings and hearings on evidence (long)', () => {
       await mine()
       await w.act(stranger, 'dispute', 'advance', again)
       const [one, two, conflicted] = await panelOf(again)
-      expect(await w.read('grievance', 'list', '--account', one.address)).to.include(again)
-      expect((await w.look('grievance', 'list', '--account', stranger.address)).json().hearings).to.deep.equal([])
+      expect(await w.read('complaint', 'list', '--account', one.address)).to.include(again)
+      expect((await w.look('complaint', 'list', '--account', stranger.address)).json().hearings).to.deep.equal([])
       await w.act(conflicted, 'dispute', 'recuse', again)
       const voting = async ({ address }: Account, reasons: string) => [
         ...['dispute', 'commit', again, '--uphold', '--file', w.file(address)],
@@ -336,7 +336,7 @@ describe('rulings and hearings on evidence (long)', () => {
         .and.to.include(`${one.address} uphold: I computed the same value.`)
       const before = await balanceOf(one)
       const sittings = 1 + (await panelOf(hash('heard while open'))).filter(arbiter => arbiter === one).length
-      await w.act(stranger, 'grievance', 'collect', one.address)
+      await w.act(stranger, 'complaint', 'collect', one.address)
       expect((await balanceOf(one)) - before).to.equal(BigInt(sittings) * grievanceTerms.rewardAssets)
     })
 
@@ -355,23 +355,23 @@ describe('rulings and hearings on evidence (long)', () => {
     it('costs a household nothing that a complaint cannot get back: the commons pay what the ruling cost it', async () => {
       const [, offered = ''] = /harmed by the ruling\? +nexus (.*)/.exec(await w.read('dispute', 'show', truth)) ?? []
       const claim = await write('claim.txt', 'My cover ended before the evidence was signed again.')
-      await w.act(household, 'grievance', 'collect', household.address) // what its hearing did not spend
+      await w.act(household, 'complaint', 'collect', household.address) // what its hearing did not spend
       const before = await balanceOf(household)
       await w.act(household, ...offered.split(' '), '--compensation', '900 nxUSD', '--claim-file', claim)
-      const advance = () => w.act(stranger, 'grievance', 'advance', '1')
+      const advance = () => w.act(stranger, 'complaint', 'advance', '1')
       await w.clock.moveBy(14 * DAY)
       await advance()
       await mine()
       await advance()
-      const [seat] = (await w.look('grievance', 'show', '1')).json().seats
+      const [seat] = (await w.look('complaint', 'show', '1')).json().seats
       const arbiter = arbiters.find(({ address }) => address === seat.arbiter) as Account
       const file = ['--file', w.file('ruling.json')]
-      await w.act(arbiter, 'grievance', 'commit', '1', '--uphold', '4', '--reasons-file', claim, ...file)
-      await w.act(arbiter, 'grievance', 'reveal', '1', ...file)
+      await w.act(arbiter, 'complaint', 'commit', '1', '--uphold', '4', '--reasons-file', claim, ...file)
+      await w.act(arbiter, 'complaint', 'reveal', '1', ...file)
       await advance()
       await w.clock.moveBy(14 * DAY)
       await advance()
-      await w.act(stranger, 'grievance', 'collect', household.address)
+      await w.act(stranger, 'complaint', 'collect', household.address)
       expect((await balanceOf(household)) - before).to.equal(900n * UNIT)
     })
 

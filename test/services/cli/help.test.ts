@@ -2,7 +2,8 @@ import { globSync, readFileSync } from 'node:fs'
 import { expect } from 'chai'
 import { commands } from '../../../services/cli/src/commands.ts'
 import { listenField } from '../../../services/cli/src/shared/address.ts'
-import { action, build, group, invocation } from '../../../services/cli/src/shared/define.ts'
+import { action, build } from '../../../services/cli/src/shared/define.ts'
+import { toIntent } from '../../../services/cli/src/shared/intent.ts'
 import { nexus } from '../../support/nexus.ts'
 
 async function help(command: string): Promise<string> {
@@ -65,17 +66,16 @@ describe('the help', () => {
       const legacy = /^For earlier contracts: (.*)/m.exec(stdout)?.[1]?.split(', ') ?? []
       expect(status).to.equal(0)
       expect([...namesIn(stdout), ...legacy]).to.have.members([
-        ...Object.keys(commands).filter(name => !['aep', 'grievance'].includes(name)),
+        ...Object.keys(commands).filter(name => name !== 'aep'),
         'evidence',
-        'complaint',
         'help',
       ])
     })
 
   it('explains and suggests a command that its first screen leaves out', async () => {
     expect(namesIn(await help(''))).not.to.include('complaint')
-    expect((await nexus(['help', 'grievance'])).stdout).to.include('Usage: nexus grievance')
-    expect((await nexus(['greivance'])).stderr).to.include('Did you mean grievance?')
+    expect((await nexus(['help', 'complaint'])).stdout).to.include('Usage: nexus complaint')
+    expect((await nexus(['complain'])).stderr).to.include('Did you mean complaint?')
   })
 
   for (const command of [
@@ -102,43 +102,38 @@ describe('the help', () => {
 })
 
 describe('names of commands and flags', () => {
-  for (const [former, usual] of [
-    ['aep verify', 'evidence verify'],
-    ['grievance arbiters join', 'complaint arbiters join'],
-  ] as const)
-    it(`${former} and ${usual} are one command`, async () => {
-      expect((await help(former)).replace(`Usage: nexus ${former} `, `Usage: nexus ${usual} `))
-        .to.equal(await help(usual))
-        .and.include(`Usage: nexus ${usual} `)
-        .and.not.include(`nexus ${former}`)
-    })
+  it('aep and evidence are one command', async () => {
+    expect((await help('aep verify')).replace('Usage: nexus aep verify ', 'Usage: nexus evidence verify '))
+      .to.equal(await help('evidence verify'))
+      .and.include('Usage: nexus evidence verify ')
+      .and.not.include('nexus aep')
+  })
 
-  it('a run has the same path under either name, so that a repeat is recognised', async () => {
-    const paths: unknown[] = []
-    const guarantee = action({ description: '', example: '', run: () => paths.push(invocation.getStore()?.path) })
-    for (const name of ['guarantee', 'list-for-compensation'])
-      await build('pool', group('', { guarantee })).parseAsync([name], { from: 'user' })
-    expect(paths).to.deep.equal([
-      ['pool', 'guarantee'],
-      ['pool', 'guarantee'],
+  it('an interrupted run keeps the name that its journal has', () => {
+    const paths = ['complaint arbiters join', 'pool list-for-compensation', 'pool collect']
+    expect(paths.map(path => toIntent(path.split(' '), {}))).to.deep.equal([
+      { command: 'nexus grievance arbiters join' },
+      { command: 'nexus pool guarantee' },
+      { command: 'nexus pool collect' },
     ])
   })
 
-  it('pool guarantee leads to list-for-compensation, and the help has only that', async () => {
-    expect(await help('pool guarantee')).to.include('Usage: nexus pool list-for-compensation [options]')
-    expect(await help('pool'))
-      .to.include('\n  list-for-compensation ')
-      .and.not.include('\n  guarantee ')
-  })
-
-  it('leaves out the commands that `nexus node` or `pool create` repeats, and still has them', async () => {
-    const doctors = ['operator', 'keeper', 'observatory', 'station'].map(name => `${name} doctor`)
-    for (const command of ['operator init', 'operator backup', 'operator restore', ...doctors, 'pool offer']) {
-      const [name = '', verb] = command.split(' ')
-      expect(await help(name), command).not.to.include(`\n  ${verb} `)
-      expect(await help(command)).to.include(`Usage: nexus ${command.replace('offer', 'create')} `)
-    }
-  })
+  for (const [line, said] of [
+    ['grievance list', "unknown command 'grievance'"],
+    ['pool offer pool.json', "unknown command 'offer'"],
+    ['pool guarantee', "unknown command 'guarantee'"],
+    ['operator backup', "unknown command 'backup'"],
+    ['station doctor', "unknown command 'doctor'"],
+    ['keeper doctor --config keeper.json', "unknown command 'doctor'"],
+    ['observatory doctor', "unknown command 'doctor'"],
+    ['pool list-for-compensaton', 'Did you mean list-for-compensation?'],
+    ['keeper int', 'Did you mean init?'],
+  ] as const)
+    it(`nexus ${line} is refused: ${said}`, async () => {
+      const { status, stderr } = await nexus(line.split(' '))
+      expect(status).to.equal(2)
+      expect(JSON.parse(stderr).message).to.include(said)
+    })
 
   it('--listen takes a port on this machine', async () => {
     async function parse(...words: string[]): Promise<unknown> {
@@ -162,10 +157,13 @@ describe('names of commands and flags', () => {
     expect(await parse('--listen', '65536')).to.equal('bad-port')
   })
 
-  it('pool list shows no way to send, and fails for a script that lost its pool', async () => {
+  it('pool list takes no pool and no way to send', async () => {
     expect(await help('pool list')).not.to.match(/\[pool\]|Arguments|--yes|--as-calls/)
-    const { status, stderr } = await nexus(['pool', 'list', '--as-calls'])
-    expect(status).to.equal(2)
-    expect(stderr).to.include('nexus pool list-for-compensation POOL')
+    const pool = `0x${'0f'.repeat(30)}0000`
+    for (const words of [[pool, '--yes'], [pool], ['--as-calls']]) {
+      const { status, stderr } = await nexus(['pool', 'list', ...words])
+      expect(status).to.equal(2)
+      expect(JSON.parse(stderr).message).to.match(/^(unknown option|too many arguments)/)
+    }
   })
 })

@@ -35,13 +35,14 @@ describe('nexus node add relayer (long)', () => {
     expect(existsSync(path.join(folder, 'outside'))).to.equal(false)
   })
 
-  it('writes the same configuration as its alias, and the operator commands find it', async () => {
+  it('writes the same configuration as a relayer without a node has, and the operator commands find it', async () => {
     const { stdout } = await run('node', 'add', 'relayer', ...options)
     expect(stdout).to.include('nexus node run --dir node').and.include('some POL')
     expect((await run('operator', 'init', '--dir', 'alone', ...options)).stdout).to.include('nexus relayer --config')
     expect(json('node/relayer/relayer.json')).to.deep.equal(json('alone/relayer.json'))
-    expect((await run('operator', 'backup', '--out', 'copy')).stderr).to.equal('')
-    expect(json('copy/operator.json')).to.deep.equal(json('node/relayer/operator.json'))
+    const { stderr } = await run('operator', 'peers', 'node/relayer/operator.json', 'alone/operator.json')
+    expect(stderr).to.equal('')
+    expect(JSON.stringify(json('node/relayer/relayer.json'))).to.include(json('alone/operator.json').operator)
   })
 
   it('takes over a relayer that exists', async () => {

@@ -109,7 +109,7 @@ describe('a plan on chain (long)', () => {
     const beyond = await buy(donor, 1, '1000 nxUSD', '--beyond-bonds')
     expect(beyond.error().details.reason, 'the contract has the limit too').to.equal('Pools_SoldOut')
 
-    const list = () => world.nexus(governor, 'pool', 'list', poolId, ...world.on, '--as-calls')
+    const list = () => world.nexus(governor, 'pool', 'list-for-compensation', poolId, ...world.on, '--as-calls')
     expect((await list()).status, 'operators answer with their bonds for what the plan can pay').to.equal(0)
     expect((await buyFrom(second, donor, 0, '1000 nxUSD')).error().code, 'one more plan').to.equal('plans-exceed-bonds')
     expect((await buyFrom(second, donor, 0, '1000 nxUSD', '--beyond-bonds')).status).to.equal(0)

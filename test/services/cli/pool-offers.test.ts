@@ -106,7 +106,7 @@ describe('pools with fixed offers', () => {
       world.file('pool.json'),
     )
     const { poolId } = opened.json().effects
-    expect(await world.read('grievance', 'bonds', 'show', governor.address)).to.match(/bond +300 nxUSD/)
+    expect(await world.read('complaint', 'bonds', 'show', governor.address)).to.match(/bond +300 nxUSD/)
     const again = await world.nexus(
       keeper,
       'pool',
@@ -137,7 +137,7 @@ describe('pools with fixed offers', () => {
     await world.act(governor, 'pool', 'accept', poolId)
     // The consent commits the bond until 270 days after the reporting deadline.
     expect(await preview()).to.match(/seller's bond +300 nxUSD for complaints, committed until 2019-05-29/)
-    await world.act(governor, 'grievance', 'bonds', 'commit', '2021-01-01T00:00:00Z')
+    await world.act(governor, 'complaint', 'bonds', 'commit', '2021-01-01T00:00:00Z')
     expect(await preview()).to.match(/seller's bond +300 nxUSD for complaints, committed until 2021-01-01/)
     await world.act(sponsor, ...purchase)
     await world.clock.moveTo(seconds('2018-01-10') + 60)

@@ -12,7 +12,7 @@ import { caseRules } from './terms.ts'
 
 export function command(): Command {
   return build(
-    'grievance',
+    'complaint',
     group(
       'File and answer complaints. A panel of arbiters decides each case and can order compensation or other remedies. The respondent’s bond and then the commons pay it, as far as they reach.',
       {

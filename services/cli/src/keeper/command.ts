@@ -5,7 +5,6 @@ import type { Command } from 'commander'
 import { action, build } from '../shared/define.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
-import { doctor } from './doctor.ts'
 import { init } from './init.ts'
 import { postedResultOf } from './posted-results.ts'
 
@@ -22,7 +21,7 @@ const keeper = action({
     addList: optional('file', 'Do not run: check this list of households, and store it durably for the keeper'),
     json: flag('Once it is ready, print its address and URL as one JSON document'),
   },
-  commands: { init, doctor },
+  commands: { init },
   async run({ config, replica, addList, json }) {
     // Its subcommands do without, so the parser cannot ask for it.
     if (config === undefined) throw inputError('usage', "required option '--config <file>' not specified")

@@ -150,6 +150,13 @@ const node = group('Run any services of Nexus as one program, with one configura
     options: {
       ...nodeOptions,
       lostDisk: flag('The last databases of payments are lost: put back those of the backup, and the book'),
+      passphrase: {
+        ...optional(
+          'file',
+          "For the backup of one service: copy this file of the keystore's passphrase into the folder",
+        ),
+        conflicts: 'trustee',
+      },
       snapshot: optional('name', 'Day or name of a backup in the bucket (default: the newest)'),
       trustee: {
         ...flag(

@@ -10,9 +10,9 @@ import { checkAlerts, readNodeConfig } from '@nexus/runtime/node/config'
 import { NODE_FILE } from '@nexus/runtime/service/config'
 import { errorFields } from '@nexus/runtime/service/log'
 import { emitFindings } from '../shared/findings.ts'
-import { examineGateway } from '../station/examine.ts'
+import { followPracticeClock } from '../shared/practice.ts'
 import { checkBackupBucket } from './backup-bucket.ts'
-import { checkFilesOf, examineService, findingsOf } from './examine.ts'
+import { checkFilesOf, findingsOf } from './examine.ts'
 import { roleOf, roles, servicesOf } from './roles.ts'
 
 /** Examines a node, or one service by its configuration or its folder. */
@@ -23,10 +23,7 @@ export async function examineNode(options: {
   json?: true
 }): Promise<void> {
   const { dir, config = onlyServiceIn(dir), json } = options
-  if (config !== undefined) {
-    const role = roleOf(config)
-    return role === gateway ? examineGateway(config, json) : examineService(role, config, json)
-  }
+  if (config !== undefined) return emitFindings(json === true, await examineService(config))
   const shared = createSharedChecks()
   const services = await Promise.all(
     servicesOf(dir, readNodeConfig(dir)).map(async ({ name, role, configFile }) => ({
@@ -51,6 +48,14 @@ export async function examineNode(options: {
     ],
   }
   emitFindings(json === true, withNames([node, ...services]))
+}
+
+/** Examines one service. A gateway in a practice world keeps that world's time, so its doctor must too. */
+async function examineService(configFile: string): Promise<Finding[]> {
+  const role = roleOf(configFile)
+  if (role !== gateway) return findingsOf(role, configFile)
+  const clock = await followPracticeClock()
+  return findingsOf({ ...gateway, doctor: (file, shared) => gateway.doctor(file, shared, clock) }, configFile)
 }
 
 function onlyServiceIn(dir: string): string | undefined {

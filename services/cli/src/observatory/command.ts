@@ -8,7 +8,6 @@ import { loadGrids } from '../node/measuring.ts'
 import { action, build } from '../shared/define.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
-import { doctor } from './doctor.ts'
 import { init } from './init.ts'
 
 const studioServer = async (host: StudioHost) => (await import('@nexus/cover/studio/server')).studioServerFor(host)
@@ -27,7 +26,7 @@ const observatory = action({
     once: flag('Run each job once and stop; exit status 75 if a job that was due could not be done'),
     json: flag('Print one JSON document: the jobs with --once, otherwise the URL once it is ready'),
   },
-  commands: { init, doctor },
+  commands: { init },
   async run({ config, replica, once, json }) {
     if (config === undefined) throw inputError('usage', "required option '--config <file>' not specified")
     await requireRestored(role, config)

@@ -3,14 +3,12 @@ import type { Command } from 'commander'
 import { declaredCommand } from '../shared/declared.ts'
 import { build, group } from '../shared/define.ts'
 import { allow } from './allow.ts'
-import { backup, restore } from './backup.ts'
 import { accuse } from './bonds/accuse.ts'
 import { claim } from './bonds/claim.ts'
 import { leave } from './bonds/leave.ts'
 import { bond } from './bonds/post.ts'
 import { card } from './card.ts'
 import { committee } from './committee.ts'
-import { doctor } from './doctor.ts'
 import { init } from './init.ts'
 import { list } from './list.ts'
 import { peers } from './peers.ts'
@@ -29,10 +27,7 @@ export const command = (): Command =>
         peers,
         card,
         allow,
-        doctor,
         status,
-        backup,
-        restore,
         leave,
         list,
         stakes,

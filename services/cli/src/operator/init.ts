@@ -4,8 +4,8 @@ import { optional, withDefault } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 
 export const init = action({
-  description: 'The same as `nexus node add relayer`, in a folder of its own and without a node',
-  isHidden: true,
+  description:
+    'Make the keys and the configuration of a relayer that runs without a node. For a node, use `nexus node add relayer`.',
   example: '--url https://relayer.example.org:7420 --rpc $RPC_URL --manifest manifest.json',
   options: {
     dir: withDefault(optional('folder', 'New folder for the keys, the configuration and the data'), 'operator'),

@@ -246,7 +246,7 @@ export const poolCommands = {
     options: lookOptions,
     run: input => audit(input.pool, input),
   }),
-  guarantee: transaction({
+  'list-for-compensation': transaction({
     description:
       "Have the seats list a pool, so that operators' bonds can repay its losses from false evidence, in their token and as far as they reach. Do it once the pool has started, and before the windows of its covers end, if you know who backs it or who buys its covers.",
     example: '0x0f4b5e6a7c8d9e0f1a2b3c4d5e6f708192a3b4c5d6e7f8091a2b3c4d5e6f0000 --rpc $RPC_URL --as-calls',
@@ -260,7 +260,5 @@ export const poolCommands = {
 
 export function command(): Command {
   const description = 'Open a pool of offers, put capital into it, buy covers, and collect what they pay'
-  const built = build('pool', group(description, { ...poolCommands, ...earlierPoolCommands }))
-  built.commands.find(one => one.name() === 'create')?.alias('offer')
-  return built
+  return build('pool', group(description, { ...poolCommands, ...earlierPoolCommands }))
 }

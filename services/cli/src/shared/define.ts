@@ -7,7 +7,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { inputError } from '@nexus/kit/errors'
 import { looksLikeId } from '@nexus/kit/looks-like-id'
 import { Argument, Command, Option, type OptionValues } from 'commander'
-import { shownPath } from '../aliases.ts'
+import { shownName } from '../aliases.ts'
 import { withExample } from './example.ts'
 import type { Field, Fields, Input } from './fields.ts'
 import { withCommandWords } from './remedies.ts'
@@ -26,8 +26,6 @@ export interface Spec<A extends Fields, O extends Fields> {
   options?: O
   /** The command serves frozen contracts only. The help lists it apart. */
   legacy?: true
-  /** Another command does the same, and the manual teaches that one. So the help and the reference leave this one out. */
-  isHidden?: true
   /** Text at the end of the help, before the example. */
   moreHelp?: string
   commands?: Record<string, Definition>
@@ -38,7 +36,7 @@ export interface Spec<A extends Fields, O extends Fields> {
 /** The names of the declared actions of each command that has some. */
 export const actionsOf = new WeakMap<Command, readonly string[]>()
 
-export const hiddenCommands = new WeakSet<Command>()
+const shownPath = (path: readonly string[]) => path.map((name, n) => (n === 0 ? shownName(name) : name))
 
 export const LEGACY_HEADING = 'For earlier contracts:'
 
@@ -84,7 +82,6 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
         command,
         spec.actions.map(({ name }) => name),
       )
-    if (spec.isHidden) hiddenCommands.add(command)
     if (spec.legacy) command.helpGroup(LEGACY_HEADING)
     if (spec.moreHelp) command.addHelpText('after', `\n${spec.moreHelp}`)
     withExample(command, [...shownPath(path), spec.example].join(' ').trim())
@@ -127,7 +124,7 @@ export const group =
     const built = Object.entries(commands).map(([name, define]) => define([...path, name]))
     const isLegacy = (one: Command) => Number(one.helpGroup() === LEGACY_HEADING)
     for (const one of built.sort((a, b) => isLegacy(a) - isLegacy(b)))
-      command.addCommand(one, { isDefault: one.name() === defaultName, hidden: hiddenCommands.has(one) })
+      command.addCommand(one, { isDefault: one.name() === defaultName })
     return command
   }
 

@@ -5,6 +5,12 @@
  */
 type Input = Record<string, unknown>
 
+/** The commands and groups that have another name in the intent. */
+const STORED_NAMES: Record<string, string> = {
+  complaint: 'grievance',
+  'pool list-for-compensation': 'pool guarantee',
+}
+
 const REASON_KEYS = { reason: 'rationale', reasonFile: 'rationaleFile', reasonUri: 'rationaleUri' }
 
 /** For each command, the options that have another key in the intent. */
@@ -24,7 +30,8 @@ function toStoredPurchase({ again, ...input }: Input): Input {
 }
 
 export function toIntent(path: readonly string[], asked: Input): Input {
-  const command = path.join(' ')
+  const [group = '', ...rest] = path
+  const command = STORED_NAMES[path.join(' ')] ?? [STORED_NAMES[group] ?? group, ...rest].join(' ')
   const input = command === 'pool buy' ? toStoredPurchase(asked) : asked
   const entries = Object.entries(input).map(([key, value]) => [STORED_KEYS[command]?.[key] ?? key, value])
   return { ...STORED_VALUES[command], ...Object.fromEntries(entries), command: `nexus ${command}` }

@@ -16,7 +16,7 @@ export const systemCommands: Record<System, readonly string[]> = {
     'station',
     'feed',
     'dispute',
-    'grievance',
+    'complaint',
     'deploy operators',
     'deploy stores',
     'report stix',

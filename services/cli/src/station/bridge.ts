@@ -1,5 +1,4 @@
 import path from 'node:path'
-import { gateway } from '@nexus/edge-bridge/role'
 import { acceptDevices, addDevice, addLogins, bridgeFiles, type NewBridge, writeBridge } from '@nexus/edge-bridge/setup'
 import { STICK_FOLDER } from '@nexus/edge-bridge/uplinks/stick-files'
 import type { Hex } from '@nexus/kit/canonical'
@@ -12,7 +11,6 @@ import { flag, type Input, optional, repeated, required, withDefault } from '../
 import { emit, type Row, rows } from '../shared/output.ts'
 import { followPracticeClock } from '../shared/practice.ts'
 import { deliver } from './deliver.ts'
-import { examineGateway } from './examine.ts'
 import { stationGroup } from './loggers.ts'
 import { gatewayOptions } from './options.ts'
 
@@ -97,17 +95,8 @@ export const run = action({
     ),
 })
 
-export const doctor = action({
-  description:
-    'The same as `nexus node doctor` for a gateway. It changes nothing; exit status 3 if something is wrong.',
-  isHidden: true,
-  example: '--dir gateway',
-  options: gatewayOptions,
-  run: ({ dir, json }) => examineGateway(path.join(dir, gateway.file), json),
-})
-
 /** The group without the commands that need a chain, so that a running gateway does not hold them in memory. */
-export const command = (): Command => stationGroup({ init, add, accept, run, doctor, deliver })
+export const command = (): Command => stationGroup({ init, add, accept, run, deliver })
 
 async function runInit(options: Input<typeof initOptions>): Promise<void> {
   const { dir, device, receiver, receiverKey, stick, trustClock, listen, mqtt, json } = options

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { accept, add, doctor, init, run } from './bridge.ts'
+import { accept, add, init, run } from './bridge.ts'
 import { deliver } from './deliver.ts'
 import { importFiles } from './import.ts'
 import { stationGroup } from './loggers.ts'
@@ -20,7 +20,6 @@ export const command = (): Command =>
     run,
     import: importFiles,
     deliver,
-    doctor,
     order,
     release,
     warnings,

@@ -164,6 +164,6 @@ function nextCommands(folder: string, outcome: Outcome, pages: readonly string[]
     `${program} aep verify ${shellWord(relative(folder, 'operators', '0', 'packs', `${pack?.aepId}.zip`))}`,
     `open in a browser: ${relative(pages[0] ?? folder)}`,
     commandLog(folder),
-    `${program} grievance list --account ${outcome.commons.grievance.practice.complainant}${dirOption(folder)}   # a household's complaint: docs/how-to/complaint.md`,
+    `${program} complaint list --account ${outcome.commons.grievance.practice.complainant}${dirOption(folder)}   # a household's complaint: docs/how-to/complaint.md`,
   ]
 }

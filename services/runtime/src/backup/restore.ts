@@ -131,9 +131,11 @@ function roleIn(backup: string, manifest: BackupManifest | undefined, options: R
   if (role && (manifest || existsSync(path.join(backup, role.file)))) return role
   throw inputError(
     'not-a-backup',
-    manifest || isNode
-      ? `${backup} is the backup of ${isNode ? 'a node' : `"${command}"`}: restore it with "nexus node restore"`
-      : `${backup} is not a backup: it has no ${MANIFEST_FILE}, ${NODE_FILE} or relayer.json`,
+    isNode
+      ? `${backup} is the backup of a node: restore it without a passphrase, and then supply the files that it lists`
+      : manifest
+        ? `${backup} is the backup of "${command}", which this release does not know: restore it with a newer one`
+        : `${backup} is not a backup: it has no ${MANIFEST_FILE}, ${NODE_FILE} or relayer.json`,
     { backup },
   )
 }

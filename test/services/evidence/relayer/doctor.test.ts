@@ -38,7 +38,7 @@ const healthy = () => ({
   apiKey: undefined as string | undefined,
 })
 
-describe('nexus operator doctor', () => {
+describe('the doctor of a relayer', () => {
   let folder: string
   let own: Hex
   let config: RelayerConfig

@@ -96,6 +96,7 @@ describe('seven operators who made their folders with nexus operator (long)', ()
     expect(await node(6).signs(first), 'the key in a device').to.equal(true)
     const { folder, operator } = node(0)
     const status = await world.command<Record<string, unknown>>(
+      'operator',
       ...['status', '--config', path.join(folder, 'relayer.json'), '--json'],
     )
     expect(status).to.include({ operator, isRecovering: false })
@@ -109,12 +110,12 @@ describe('seven operators who made their folders with nexus operator (long)', ()
   async function backUp(index: number): Promise<() => Promise<void>> {
     const lost = node(index)
     const [backup, restored, passphrase] = [`backup-${index}`, `restored-${index}`, `passphrase-${index}`]
-    await world.command('backup', '--config', path.join(lost.folder, 'relayer.json'), '--out', backup, '--json')
+    await world.command('node', 'backup', '--config', path.join(lost.folder, 'relayer.json'), '--out', backup, '--json')
     cpSync(path.join(lost.folder, 'passphrase'), path.join(world.root, passphrase))
     return async () => {
       await lost.stop()
       rmSync(lost.folder, { recursive: true })
-      await world.command('restore', backup, '--passphrase', passphrase, '--dir', restored, '--json')
+      await world.command('node', 'restore', backup, '--passphrase', passphrase, '--dir', restored, '--json')
       nodes[index] = world.moved(lost, restored)
       await node(index).start()
     }
@@ -158,7 +159,13 @@ describe('seven operators who made their folders with nexus operator (long)', ()
     await (await backUp(4))()
     await eventually('the chain to be final for the last one', async () => {
       const config = path.join(node(4).folder, 'relayer.json')
-      const { isRecovering } = await world.command<{ isRecovering: boolean }>('status', '--config', config, '--json')
+      const { isRecovering } = await world.command<{ isRecovering: boolean }>(
+        'operator',
+        'status',
+        '--config',
+        config,
+        '--json',
+      )
       return !isRecovering || undefined
     })
     await world.clock.moveTo(restoredAt + 1_200)

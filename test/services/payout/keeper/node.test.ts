@@ -201,14 +201,13 @@ describe('a node, which runs several services', () => {
     expect(status).to.equal(3)
   })
 
-  it('has one service examined by its configuration or its folder, as the released commands do', async () => {
+  it('has one service examined by its configuration or its folder', async () => {
     const examined = async (...args: string[]) => {
       const { status, stdout } = await nexus([...args, '--json'], { cwd: folder })
       const { findings } = JSON.parse(stdout) as { findings: { check: string; state: string }[] }
       return { status, findings: findings.map(({ check, state }) => `${check} ${state}`) }
     }
     const gateway = { status: 0, findings: ['key good', 'disk good', 'bridge good', 'device unknown'] }
-    expect(await examined('station', 'doctor', '--dir', 'gauges')).to.deep.equal(gateway)
     expect(await examined('node', 'doctor', '--dir', 'gauges')).to.deep.equal(gateway)
     expect(await examined('node', 'doctor', '--config', 'gauges/bridge.json')).to.deep.equal(gateway)
     const config = json(path.join(folder, 'gauges', 'bridge.json'))

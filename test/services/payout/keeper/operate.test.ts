@@ -37,7 +37,7 @@ describe('somebody who runs a keeper', () => {
     const init = ['keeper', 'init', '--dir', 'keeper', ...network, '--listen', `${port}`, '--json']
     const made = JSON.parse((await nexus(init, { cwd: folder })).stdout) as { address: `0x${string}`; config: string }
     const doctor = async () => {
-      const { stdout, status } = await nexus(['keeper', 'doctor', '--json'], { cwd: folder })
+      const { stdout, status } = await nexus(['node', 'doctor', '--dir', 'keeper', '--json'], { cwd: folder })
       const found = JSON.parse(stdout) as Found
       expect(status).to.equal(found.ok ? 0 : 3)
       return found

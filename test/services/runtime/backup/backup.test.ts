@@ -265,7 +265,7 @@ describe('backups', () => {
           databaseFile: 'relayer.db',
         })
         for (const name of ['keystore.json', 'ml-dsa-65.pem', 'sources/rain/rain.csv']) put(at('backup', name), name)
-        const args = ['operator', 'restore', 'backup', '--passphrase', 'etc/login', '--dir', 'restored']
+        const args = ['node', 'restore', 'backup', '--passphrase', 'etc/login', '--dir', 'restored']
         put(at('backup/relayer.db'), database.subarray(0, 9_000))
         expect(await refusal(...args)).to.include({ code: 'backup-damaged' })
         put(at('backup/relayer.db'), database)

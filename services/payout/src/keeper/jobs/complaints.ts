@@ -34,7 +34,7 @@ type Orders = ContractFunctionReturnType<typeof grievanceOrdersAbi, 'view', 'ord
 const KIND = 'complaint'
 export const COMPLAINTS_BUDGET = 'complaints'
 const [DRAWING, CLOSED] = [3, 6]
-/** As OrderKind, by the names of `nexus grievance miss`. */
+/** As OrderKind, by the names of `nexus complaint miss`. */
 const ORDER_KINDS = ['compensation', 'component', 'correction', 'apology'] as const
 const ORDER_OPEN = 1
 /** Anyone can file a case, so those that a panel has heard go first. */

@@ -112,11 +112,11 @@ async function joinArbiters(deps: GovernanceDeps): Promise<void> {
   const shell = openShell(deps)
   for (const arbiter of allArbiters) {
     await testToken(deps).mint(arbiter.address, ARBITER_BOND)
-    await shell.send(arbiter, 'grievance arbiters join')
+    await shell.send(arbiter, 'complaint arbiters join')
   }
   await clock.moveBy(7 * DAY)
   const allListed = async () =>
-    (await shell.run<{ listed: boolean }[]>('grievance arbiters list')).every(({ listed }) => listed) || undefined
+    (await shell.run<{ listed: boolean }[]>('complaint arbiters list')).every(({ listed }) => listed) || undefined
   await until(allListed, { what: 'the keeper to enlist the arbiters', withinMs: WITHIN_MS, everyMs: 500 })
   await clock.moveBy(DAY)
 }
@@ -141,7 +141,7 @@ function casesOf(deps: GovernanceDeps) {
       ),
     async file(by: Account, policyId: string, claim: string): Promise<bigint> {
       const caseId = (await client.readContract({ ...rail, functionName: 'caseCount' })) + 1n
-      await shell.send(by, 'grievance open', {
+      await shell.send(by, 'complaint open', {
         about: `policy:${policyId}`,
         compensation: amount(CLAIM),
         'claim-file': shell.write(`cases/${caseId}/claim.txt`, `${claim}\n`),
@@ -155,13 +155,13 @@ function casesOf(deps: GovernanceDeps) {
       const rulingFile = (seat: number) =>
         shell.relative(deps.layout.files('cases', `${caseId}`, `ruling-${seat}.json`))
       for (const [seat, arbiter] of panel.entries())
-        await shell.send(arbiter, `grievance commit ${caseId}`, {
+        await shell.send(arbiter, `complaint commit ${caseId}`, {
           ...RULINGS[seat],
           file: rulingFile(seat),
           'reasons-file': shell.write(`cases/${caseId}/reasons-${seat}.txt`, `The reasons of ${arbiter.address}\n`),
         })
       for (const [seat, arbiter] of panel.entries())
-        await shell.send(arbiter, `grievance reveal ${caseId}`, { file: rulingFile(seat) })
+        await shell.send(arbiter, `complaint reveal ${caseId}`, { file: rulingFile(seat) })
       return panel
     },
   }

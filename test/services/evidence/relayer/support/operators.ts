@@ -87,9 +87,9 @@ export type Operators = Awaited<ReturnType<typeof startOperators>>
 export function operatorsOn({ root, url: rpcUrl, rpc, registry, manifestFile }: OperatorsWorld) {
   const nodes: OperatorNode[] = []
 
-  /** Runs `nexus operator …` as a person would, in a process of its own. */
+  /** Runs `nexus …` as a person would, in a process of its own. */
   async function command<T>(...args: string[]): Promise<T> {
-    const { status, stdout, stderr } = await nexus(['operator', ...args], { cwd: root })
+    const { status, stdout, stderr } = await nexus(args, { cwd: root })
     expect([status, stderr], args.join(' ')).to.deep.equal([0, ''])
     return JSON.parse(stdout) as T
   }
@@ -99,6 +99,7 @@ export function operatorsOn({ root, url: rpcUrl, rpc, registry, manifestFile }: 
     const [port] = await freePorts(1)
     const url = `http://127.0.0.1:${port}`
     const { operator } = await command<{ operator: Hex }>(
+      'operator',
       ...['init', '--dir', name, '--url', url, '--rpc', rpcUrl, '--manifest', manifestFile, '--json'],
       ...device,
     )
@@ -152,10 +153,10 @@ export function operatorsOn({ root, url: rpcUrl, rpc, registry, manifestFile }: 
     async committee(members: readonly OperatorNode[], activeFrom: number) {
       const files = members.map(({ folder }) => path.join(folder, 'operator.json'))
       for (const { folder } of members)
-        await command('peers', ...files, '--config', path.join(folder, 'relayer.json'), '--json')
+        await command('operator', 'peers', ...files, '--config', path.join(folder, 'relayer.json'), '--json')
       const time = new Date(activeFrom * 1_000).toISOString().replace('.000Z', 'Z')
       const options = ['--active-from', time, '--without-bonds']
-      return command<{ function: string; args: unknown[] }[]>('committee', ...files, ...options)
+      return command<{ function: string; args: unknown[] }[]>('operator', 'committee', ...files, ...options)
     },
     async anchors() {
       const logs = await rpc.client.getContractEvents({
