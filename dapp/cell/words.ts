@@ -1,4 +1,5 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import type { CashList } from '@nexus/payments/formats/cash/documents'
 import { moment, money, utcDay } from '../src/words/formats.ts'
 import ar from './words/ar.json'
@@ -22,7 +23,7 @@ export const firstLanguage = (): string =>
 export const wordsIn = (language: string) => ({
   language,
   say: (key: Key, values: Record<string, string | number> = {}) =>
-    (TEXTS[language] ?? en)[key].replace(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`),
+    fillPlaceholders((TEXTS[language] ?? en)[key], values),
   cash: (units: bigint | string, { decimals, currency }: CashList) =>
     money(language, unscaleDecimal(BigInt(units), decimals), currency),
   time: (ms: number) => moment(language, ms / 1_000),

@@ -1,3 +1,4 @@
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { useSyncExternalStore } from 'react'
 import { type Language, localeOf, preferredLanguage } from '../src/words/language.ts'
 import ar from './words/ar.json'
@@ -19,7 +20,6 @@ export function usePlayWords() {
   const language = useSyncExternalStore(watchLanguage, preferredLanguage)
   return {
     locale: localeOf(language),
-    say: (key: keyof typeof en, values: Record<string, string> = {}) =>
-      TEXTS[language][key].replace(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`),
+    say: (key: keyof typeof en, values: Record<string, string> = {}) => fillPlaceholders(TEXTS[language][key], values),
   }
 }

@@ -1,7 +1,7 @@
 /** Runs inside index.html, long before the rest has come over a slow network: shows the headline of a payout from its summary. */
 
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { sizeOf } from '../ui/title-size.ts'
-import { fill } from '../words/fill.ts'
 import { day } from '../words/formats.ts'
 import { type Language, localeOf, preferredLanguage, showIn } from '../words/language.ts'
 import { hasAmount, type headlineKeys, headlineOf, type Summary } from './summary.ts'
@@ -36,7 +36,7 @@ async function show(tx: `0x${string}`, coming: Promise<Summary | null>): Promise
   day(locale, 0)
   const summary = await coming
   if (!summary || !hasAmount(summary)) return null
-  const [title, lead] = headlineOf((name, values) => fill(texts[name], values), locale, summary)
+  const [title, lead] = headlineOf((name, values) => fillPlaceholders(texts[name] ?? '', values), locale, summary)
   const heading = element('h1', '', element('strong', sizeOf(title), title), ' ', lead)
   const shown = element('article', 'page summary', heading, element('p', 'source', texts['summary.unchecked']))
   showIn(language)

@@ -1,6 +1,6 @@
 import type { MessageFormatElement } from '@formatjs/icu-messageformat-parser'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { type Formatters, formatToParts } from 'intl-messageformat'
-import { fill } from './fill.ts'
 import type { Values } from './messages.ts'
 
 /** A text with plain `{placeholders}`, or an ICU message that the build has parsed (`dapp/messages.ts`). */
@@ -15,7 +15,7 @@ const formatters: Formatters = {
 
 /** A missing value shows its placeholder: some values come from strangers' feeds, and must not take a page down. */
 export function formatMessage(locale: string, message: Message = '', values: Values = {}): string {
-  if (typeof message === 'string') return fill(message, values)
+  if (typeof message === 'string') return fillPlaceholders(message, values)
   const withPlaceholders = new Proxy(values, {
     has: () => true,
     get: (given, name: string) => given[name] ?? `{${name}}`,

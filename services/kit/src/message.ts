@@ -1,6 +1,7 @@
 /** Sentences as data. Commands and e-mails print them in English; pages translate them by their key. */
 import type { Address } from 'viem'
 import { trimDecimal, unscaleDecimal } from './decimal.ts'
+import { fillPlaceholders } from './placeholders.ts'
 import { durationText, formatUtcSeconds } from './time.ts'
 
 /** The unit of an amount. */
@@ -58,7 +59,7 @@ function valueText(value: MessageValue): string {
 }
 
 export const messageText = ({ template, values }: Message): string =>
-  template.replace(/\{(\w+)\}/g, (placeholder, name: string) => valueText(values[name] ?? placeholder))
+  fillPlaceholders(template, name => (values[name] === undefined ? undefined : valueText(values[name])))
 
 /** The key of a sentence that exists only in English. It may quote a stranger's text. */
 export const UNTRANSLATED = 'common.untranslated'

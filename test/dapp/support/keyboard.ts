@@ -1,6 +1,6 @@
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import { fill } from '../../../dapp/src/words/fill.ts'
 import { WITHIN_MS } from '../../support/process.ts'
 import { barriers, isTooWide } from './barriers.ts'
 import { messageFolders, readMessages } from './messages.ts'
@@ -20,7 +20,7 @@ export async function readerOf(page: Page, language: string) {
   /** The longest part of a text that has no open place. Any other string stands for itself. */
   function textOf(key: string): string {
     const text: string = files.map(file => file[key]).find(Boolean) ?? key
-    const parts = fill(text, { wallet: 'Test Wallet' }).split(/\{\w+\}|\{\w+,.*\}/)
+    const parts = fillPlaceholders(text ?? '', { wallet: 'Test Wallet' }).split(/\{\w+\}|\{\w+,.*\}/)
     return JSON.stringify(parts.sort((a, b) => b.length - a.length)[0]?.trim())
   }
   /** Runs in the page. A text that begins with `#/` is where a link leads. */

@@ -1,6 +1,8 @@
 /** The sentences of `@nexus/governance/sentences/texts` in the reader's language, as plain text. */
+
 import type { DecodedCall } from '@nexus/governance/decode'
 import { callSentences, type SentenceKey } from '@nexus/governance/sentences/texts'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { printable } from '@nexus/kit/printable'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import type { useRailWords } from '../../rail/words.ts'
@@ -60,7 +62,7 @@ export function sentenceText(words: Words, sentence: Sentence | undefined): stri
 export function sentenceHead(words: Words, sentence: Sentence | undefined): string | undefined {
   if (!sentence || !isCallSentence(sentence.key)) return undefined
   const [head] = words.say(`call.${sentence.key}`).split(/ ?[;؛:] /)
-  return head?.replace(/\{(\w+)\}/g, (_, name) => valueText(words, sentence, name))
+  return head && fillPlaceholders(head, name => valueText(words, sentence, name))
 }
 
 export const capitalize = (locale: string, text: string): string =>

@@ -1,9 +1,11 @@
 /** Renders the sentences of calls in the reader's language, with names and links. */
+
 import { readRound } from '@nexus/funding/chain/round'
 import type { DecodedCall } from '@nexus/governance/decode'
 import type { Budget } from '@nexus/governance/rail/actions/action'
 import { sentences } from '@nexus/governance/rail/actions/words'
 import { scaleDecimal } from '@nexus/kit/decimal'
+import { splitAtPlaceholders } from '@nexus/kit/placeholders'
 import { printable } from '@nexus/kit/printable'
 import { CirclePause, FileText, Flag, HandCoins, type IconNode, Lock, Sprout, Users } from 'lucide'
 import { Fragment, type ReactNode } from 'react'
@@ -164,7 +166,7 @@ export function Sentence({ call, hasLinks, part }: SentenceProps) {
         return isAddress(value) ? <AccountName address={value} /> : <bdi>{valueText(words, { key, values }, name)}</bdi>
     }
   }
-  const parts = `${capitalize(locale, text)}.`.split(/\{(\w+)\}/)
+  const parts = splitAtPlaceholders(`${capitalize(locale, text)}.`)
   return parts.map((piece, n) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence keep their order
     <Fragment key={`${n} ${piece}`}>{n % 2 === 0 ? piece : shown(piece, values[piece] ?? '')}</Fragment>

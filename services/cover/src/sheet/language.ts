@@ -1,3 +1,4 @@
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { ar } from './words/ar.ts'
 import { en, type SheetWords } from './words/en.ts'
 import { es } from './words/es.ts'
@@ -17,7 +18,7 @@ export const sentence = (
   language: Language,
   key: keyof SheetWords['sentences'],
   values: Readonly<Record<string, string | number>> = {},
-): string => WORDS[language].sentences[key].replace(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`)
+): string => fillPlaceholders(WORDS[language].sentences[key], values)
 
 export const lookUp = <T>(table: Readonly<Record<string, T>>, key: string): T | undefined =>
   Object.hasOwn(table, key) ? table[key] : undefined

@@ -1,6 +1,8 @@
 /** States where a storm must pass, and which wind counts, so that nobody takes it for the wind at an instrument. */
+
 import { TRACKS } from '@nexus/evidence/packs/named-sources'
 import type { Params } from '@nexus/kit/observation'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import type { Report } from '../backtest/report.ts'
 import { type Language, lookUp, numberText, quantityText, quote } from './language.ts'
 import { STORM_WORDS } from './words/storms.ts'
@@ -14,7 +16,7 @@ export const stormSentence = (
   language: Language,
   key: keyof (typeof STORM_WORDS)['en'],
   values: Readonly<Record<string, string>> = {},
-): string => STORM_WORDS[language][key].replace(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`)
+): string => fillPlaceholders(STORM_WORDS[language][key], values)
 
 /** The variables that are read from tracks, with the options of their readers. */
 export const listTrackVariables = ({ design, readers = {} }: Omit<Priced, 'understood'>): [string, Params][] =>

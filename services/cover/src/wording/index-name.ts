@@ -1,4 +1,5 @@
 import type { FeedSpec } from '@nexus/kit/feed'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { indexWords, withPeril } from '../sheet/feed-words.ts'
 import { indexKind } from './index-kind.ts'
 // The pages load one language at a time, from files of their own. A test keeps these equal to them.
@@ -20,9 +21,10 @@ export function nameIndex(feed: FeedSpec, wanted: string, isShort = false): stri
     return withPeril(feed.params, language, indexWords(feed.params, language, isShort ? 0 : undefined))
   return indexKind(
     (key, values = {}) =>
-      words[language][key]
-        .replace(PLURAL, (_, name, forms) => choosePlural(language, values[name] ?? '', forms))
-        .replace(/\{(\w+)\}/g, (_, name) => values[name] ?? ''),
+      fillPlaceholders(
+        words[language][key].replace(PLURAL, (_, name, forms) => choosePlural(language, values[name] ?? '', forms)),
+        name => values[name] ?? '', // a feed can lack a parameter, and a sold cover's wording keeps its bytes
+      ),
     feed,
   )
 }

@@ -1,5 +1,7 @@
 /** English for effects. Commands, MCP tools and e-mails print it, and the pages translate the same sentences. */
+
 import { amountText } from '@nexus/actions/asset'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import type { Amount, CallEffects, Change, Party, TableNote, Warning } from './effect.ts'
 
 /** Says where the changes come from. */
@@ -105,7 +107,7 @@ export function valuesOf(statement: Statement, formatAmount: (amount: Amount) =>
 
 export function statementText(statement: Statement): string {
   const values = valuesOf(statement, ({ assets, token }) => amountText(assets, token))
-  return effectTexts[statement.kind].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? '')
+  return fillPlaceholders(effectTexts[statement.kind], values)
 }
 
 /** Empty if a warning says why the simulation gave no result. */

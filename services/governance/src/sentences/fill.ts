@@ -1,6 +1,8 @@
 /** Fills a sentence with the arguments of its call. The name of a placeholder says how its value is written. */
+
 import { amountText, type Unit } from '@nexus/actions/asset'
 import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { fillPlaceholders, listPlaceholders } from '@nexus/kit/placeholders'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddress, isHex } from 'viem'
 import type { GovernedNetwork, RailAddresses } from '../contracts.ts'
@@ -46,8 +48,6 @@ export function findArgument({ args }: DecodedCall, name: string): unknown {
   return structs.map(({ value }) => Reflect.get(Object(value), name)).find(value => value !== undefined)
 }
 
-const PLACEHOLDER = /\{(\w+)\}/g
-
 /** There are many of each, so the name of the contract would not say which. */
 const BY_ADDRESS = ['round', 'register']
 
@@ -87,7 +87,7 @@ export async function fillSentence(context: CallContext, draft: Draft): Promise<
     values[`${name}.seconds`] = `${value}` // for other languages
     return durationText(Number(value))
   }
-  for (const [, name = ''] of callSentences[key].matchAll(PLACEHOLDER)) {
+  for (const name of listPlaceholders(callSentences[key])) {
     const value = draft.values?.[name] ?? (await derived[name]?.(context)) ?? plainArgument(context, name)
     if (typeof value === 'bigint' || typeof value === 'number') values[name] = await numberText(name, BigInt(value))
     else if (typeof value !== 'string') throw new Error(`${call.function} has no value for {${name}}`)
@@ -95,6 +95,6 @@ export async function fillSentence(context: CallContext, draft: Draft): Promise<
       values[name] = names.party(value).name ?? names.party(value).address
     else values[name] = value
   }
-  const words = callSentences[key].replace(PLACEHOLDER, (_, name: string) => values[name] ?? '')
+  const words = fillPlaceholders(callSentences[key], values)
   return { ...call, sentence: { key, values }, words, ...(conditions && { conditions }) }
 }

@@ -1,3 +1,5 @@
+import { fillPlaceholders } from '@nexus/kit/placeholders'
+
 /** Stored reports are verified against these sentences, so a new wording needs a new key. */
 export const sentences = {
   'control.title': 'Who runs this network',
@@ -26,4 +28,4 @@ export const sentences = {
 export type StatementKey = keyof typeof sentences
 
 export const formatStatement = (key: StatementKey, values: Record<string, string | number> = {}): string =>
-  sentences[key].replace(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`)
+  fillPlaceholders(sentences[key], values)

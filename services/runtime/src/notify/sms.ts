@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { fillPlaceholders, listPlaceholders } from '@nexus/kit/placeholders'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { z } from 'zod'
 import { parseConfig } from '../service/config.ts'
@@ -58,7 +59,7 @@ type Values = Readonly<Record<string, string | undefined>>
 
 /** Replaces `{name}` in every text of a JSON value. The values stay values: they cannot add fields. */
 function filled(template: unknown, values: Values): unknown {
-  if (typeof template === 'string') return template.replace(/\{(\w+)\}/g, (place, name) => values[name] ?? place)
+  if (typeof template === 'string') return fillPlaceholders(template, values)
   if (Array.isArray(template)) return template.map(one => filled(one, values))
   if (template === null || typeof template !== 'object') return template
   return Object.fromEntries(Object.entries(template).map(([name, one]) => [name, filled(one, values)]))
@@ -83,7 +84,7 @@ const TIMEOUT_MS = 30_000
 export function smsTransport(gateway: Gateway, secrets: Values): Transport<Sms> {
   const { url, form, json } = gateway
   const headers = filled(gateway.headers, secrets) as Record<string, string> // texts, as before
-  const [, missing] = /\{(\w+)\}/.exec(Object.values(headers).join(' ')) ?? []
+  const [missing] = listPlaceholders(Object.values(headers).join(' '))
   if (missing)
     throw inputError('no-secret', `set the environment variable ${missing}: "headers" of the gateway names it`)
   const send = async ({ id, phone, text }: Sms): Promise<Reply> => {

@@ -1,4 +1,5 @@
 /** The terms of a shared limit in words. A design's wording, an offer's document, the command and the page all print these. */
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { GROUP_SENTENCES, type GroupSentences } from './sentences.ts'
 
 /** All amounts are in one unit. */
@@ -25,7 +26,7 @@ export function groupWording(
 ): string[] {
   const sentences = new Map(Object.entries(GROUP_SENTENCES)).get(language) ?? GROUP_SENTENCES.en
   const say = (key: keyof GroupSentences, values: Readonly<Record<string, string>> = {}) =>
-    sentences[key].replace(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`)
+    fillPlaceholders(sentences[key], values)
   const alike = Map.groupBy(members, one => `${one.eventAssets} ${one.yearAssets} ${one.guaranteeAssets}`)
   const limits = [...alike.values()].flatMap(([first, ...others]) => {
     if (!first) return []

@@ -6,6 +6,7 @@ import { listGenerations } from '@nexus/chain/generations'
 import { decodeLayerId } from '@nexus/cover/onchain/facilities/layers'
 import { describeFacility, isFacility } from '@nexus/cover/onchain/facilities/read'
 import { coverIdOf, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import type { GovernedNetwork, RailAddresses } from '../../contracts.ts'
@@ -69,8 +70,7 @@ export interface Sentence {
   values: Readonly<Record<string, string>>
 }
 
-export const sentenceText = ({ key, values }: Sentence): string =>
-  sentences[key].replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? '')
+export const sentenceText = ({ key, values }: Sentence): string => fillPlaceholders(sentences[key], values)
 
 const NEW_BUDGET = 'a new period begins: what was spent no longer counts, and queued payments can use the new budget'
 

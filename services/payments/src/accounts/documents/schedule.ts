@@ -1,6 +1,7 @@
 import { LANGUAGES, sentence } from '@nexus/cover/sheet/language'
 import { inputError } from '@nexus/kit/errors'
 import { html, type Markup, nothing } from '@nexus/kit/markup'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { languageOf, type SmsLanguage } from '@nexus/kit/sms-languages'
 import { createVoice, type Voice } from '../../formats/sms/phrases.ts'
 import { localMoney } from '../../formats/sms/text.ts'
@@ -47,7 +48,7 @@ interface Schedule {
 }
 
 const say = ({ language }: Voice, key: keyof typeof words.en, values: Record<string, string> = {}): string =>
-  words[language][key].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? '')
+  fillPlaceholders(words[language][key], values)
 
 /** Terms that an earlier release has kept exist only in English. */
 function chooseVoice({ vault }: AccountsDeps, { language = 'en' }: Insurer, { policy, terms }: Schedule): Voice {

@@ -1,3 +1,4 @@
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { type SmsLanguage, smsLanguages } from '@nexus/kit/sms-languages'
 import { moneyText } from '../currency.ts'
 import phrases from './phrases.json' with { type: 'json' }
@@ -14,7 +15,8 @@ export interface Voice {
 
 export const createVoice = (language: SmsLanguage): Voice => ({
   language,
-  say: (phrase, values = {}) => phrases[language][phrase].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? ''),
+  // A missing value is left out, so that a message has the bytes of its stored copy.
+  say: (phrase, values = {}) => fillPlaceholders(phrases[language][phrase], name => values[name] ?? ''),
   money: (units, currency) => localMoney(language, moneyText(units, currency)),
 })
 

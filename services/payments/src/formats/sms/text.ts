@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import type { SmsLanguage } from '@nexus/kit/sms-languages'
 import { smsLength } from '@nexus/kit/sms-length'
 
@@ -112,7 +113,7 @@ export function messageText(
   sender?: Sender,
 ): string {
   const values: Record<string, string> = { money: localMoney(language, money), link, ...sender }
-  return (sender ? signed : texts)[language][event].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? '').trimEnd()
+  return fillPlaceholders((sender ? signed : texts)[language][event], values).trimEnd()
 }
 
 /** A message that fits into one SMS. @throws NexusError `link-too-long` */

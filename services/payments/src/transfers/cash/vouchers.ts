@@ -3,6 +3,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { escapeHtml, Markup } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
+import { fillPlaceholders } from '@nexus/kit/placeholders'
 import { languageOf } from '@nexus/kit/sms-languages'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { encodeQR } from 'qr'
@@ -37,14 +38,14 @@ function openVouchers(store: Store, { id, list }: Issued, { payer, ask, language
     if (payment.state !== 'sent' || duplicates.has(index + 1)) return []
     const text = TEXTS[languageOf(payment.language ?? '') ?? ''] ?? fallback
     // Without isolation, the groups of a date or phone number swap places in Arabic.
-    const fill = (_: string, name: string) => (text === TEXTS['ar'] ? `\u2068${values[name]}\u2069` : `${values[name]}`)
+    const fill = (name: string) => (text === TEXTS['ar'] ? `\u2068${values[name]}\u2069` : `${values[name]}`)
     return {
       payment,
       number: index + 1,
       tag: listTag(id),
       money: moneyText(BigInt(payment.amount), list.currency),
       code: grouped(codes.voucher(list.phone, payment.id)),
-      advice: text.replace(/\{(\w+)\}/g, fill),
+      advice: fillPlaceholders(text, fill),
     }
   })
 }
