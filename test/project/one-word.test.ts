@@ -139,6 +139,13 @@ describe('one word for each thing', () => {
     expect(findRivals(texts)).to.deep.equal([])
   })
 
+  it('has one row in the glossary', () => {
+    const rows = readFileSync('docs/reference/glossary.md', 'utf8').match(/^\| \*\*.*?\*\* \|/gm) ?? []
+    const terms = rows.flatMap(row => row.match(/(?<=\*\*)\w[^*]*(?=\*\*)/g) ?? []).map(one => one.replace(/s$/, ''))
+    expect(terms).to.have.length.above(100)
+    expect(terms.filter((term, n) => terms.indexOf(term) !== n)).to.deep.equal([])
+  })
+
   it('is used in the manual', () => {
     expect(findRivals(readAll('README.md', 'docs/**/*.md', 'examples/*/README.md'))).to.deep.equal([])
   })
