@@ -6,10 +6,11 @@ import type { Command, Option } from 'commander'
 import { commands } from '../../../services/cli/src/commands.ts'
 import { LEGACY_HEADING } from '../../../services/cli/src/shared/define.ts'
 
-/** The changelog and the records of releases name the commands of their time. */
+/** The upgrade steps and the records of releases name the commands of their time. */
+const OF_THEIR_TIME = /^(CHANGELOG\.md|docs\/released\/upgrades\.md|test\/releases\/)/
 const pages = execFileSync('git', ['ls-files', '-z', '-co', '--exclude-standard', '*.md'], { encoding: 'utf8' })
   .split('\0')
-  .filter(page => existsSync(page) && page !== 'CHANGELOG.md' && !page.startsWith('test/releases/'))
+  .filter(page => existsSync(page) && !OF_THEIR_TIME.test(page))
 
 /** These pages are about earlier contracts, or about all generations. */
 const MAY_BE_LEGACY = /^docs\/(released\/|reference\/(commands|invariants)\.md)|^(contracts|standards)\//
