@@ -20,7 +20,7 @@ import {
 import {Version} from "./Version.sol";
 
 /// @title Components of the suite, their conformance and their standing
-/// @dev Calls its authority, and the two contracts where standings are enforced, whose addresses are given for good.
+/// @dev It calls only its authority, the terms store and the evidence registry. Their addresses never change.
 contract ComponentRegistry is IComponentRegistry, AccessManaged {
     struct Template {
         FormulaId formulaId;
@@ -28,7 +28,6 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
     }
 
     uint256 internal constant MOST_NAME_BYTES = 64;
-    uint256 internal constant MOST_ENFORCED = 16;
     uint256 internal constant ANSWER_SECONDS = 14 days;
     uint256 internal constant DECISION_SECONDS = 30 days;
     uint256 internal constant SUSPENSION_SECONDS = 90 days;
@@ -36,7 +35,8 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
     uint256 internal constant URGENT_COOLDOWN_SECONDS = 30 days;
     uint256 internal constant LEAST_CERTIFICATE_SECONDS = 1 days;
     uint256 internal constant MOST_CERTIFICATE_SECONDS = 730 days;
-    uint8 internal constant LEAST_EQL = 1;
+    uint8 internal constant LOWEST_CAP = 1;
+    uint8 internal constant NO_CAP = 4;
 
     /// @inheritdoc IComponentRegistry
     IEvidenceRegistry public immutable registry;
@@ -46,13 +46,14 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
     mapping(ComponentId => Component) private _components;
     mapping(ComponentId => Case) private _cases;
     mapping(ComponentId => Template) private _templates;
-    mapping(ComponentId => FeedId[]) private _feeds; // the first linked, at most MOST_ENFORCED
     /// @inheritdoc IComponentRegistry
     mapping(ComponentKind => mapping(bytes32 contentHash => ComponentId)) public holderOf;
     /// @inheritdoc IComponentRegistry
     mapping(FeedId => ComponentId) public modelOf;
     /// @inheritdoc IComponentRegistry
     mapping(LineageId => Version) public latestVersionOf;
+    /// @inheritdoc IComponentRegistry
+    mapping(FeedId => bool) public isStopped;
 
     constructor(address authority, IEvidenceRegistry registry_, ITermsStore termsStore_) AccessManaged(authority) {
         registry = registry_;
@@ -107,10 +108,8 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
         Component storage component = _known(componentId);
         _requireReason(reasonHash);
         address certifier = _msgSender();
-        if (certifier == component.publisher || certifier == component.maintainer) {
-            revert Registry_OwnComponent(componentId, certifier);
-        }
-        if (component.status == ComponentStatus.Withdrawn) _refuse(componentId);
+        // Nothing that a publisher can change is checked, neither its maintainer nor a withdrawal: it could block a passed vote.
+        if (certifier == component.publisher) revert Registry_OwnComponent(componentId, certifier);
         if (_isLive(_cases[componentId])) revert Registry_CaseOpen(componentId);
         if (conformanceLevel == 0 || conformanceLevel > 4) revert Registry_LevelOutOfRange(conformanceLevel);
         if (eql == 0 || eql > 4) revert Registry_LevelOutOfRange(eql);
@@ -126,7 +125,7 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
         (component.certifier, component.certifiedAt) = (certifier, uint40(block.timestamp));
         component.expiresAt = expiresAt;
         emit ComponentCertified(componentId, certifier, conformanceLevel, eql, expiresAt, reasonHash);
-        _enforce(componentId, component);
+        if (component.kind == ComponentKind.Template) _withdrawTemplate(componentId, false);
     }
 
     /// @inheritdoc IComponentRegistry
@@ -155,11 +154,11 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
 
     /// @inheritdoc IComponentRegistry
     function suspend(ComponentId componentId, bytes32 reasonHash) external restricted {
-        Component storage component = _known(componentId);
+        _known(componentId);
         Case storage case_ = _live(componentId);
         if (_isSuspended(case_)) _refuse(componentId);
         _requireAnswer(componentId, case_);
-        _suspend(componentId, component, CaseState.Suspended, SUSPENSION_SECONDS, reasonHash);
+        _suspend(componentId, CaseState.Suspended, SUSPENSION_SECONDS, reasonHash);
     }
 
     /// @inheritdoc IComponentRegistry
@@ -169,23 +168,22 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
         if (block.timestamp < case_.nextUrgentAt) revert Registry_UrgentTooSoon(componentId, case_.nextUrgentAt);
         if (!_isLive(case_)) _open(componentId, case_, reasonHash);
         case_.nextUrgentAt = uint40(block.timestamp + URGENT_SECONDS + URGENT_COOLDOWN_SECONDS);
-        _suspend(componentId, _components[componentId], CaseState.Urgent, URGENT_SECONDS, reasonHash);
+        _suspend(componentId, CaseState.Urgent, URGENT_SECONDS, reasonHash);
     }
 
     /// @inheritdoc IComponentRegistry
     function confirm(ComponentId componentId, bytes32 reasonHash) external restricted {
-        Component storage component = _known(componentId);
+        _known(componentId);
         Case storage case_ = _cases[componentId];
         if (case_.state != CaseState.Urgent || !_isSuspended(case_)) revert Registry_NotUrgent(componentId);
-        _suspend(componentId, component, CaseState.Suspended, SUSPENSION_SECONDS, reasonHash);
+        _suspend(componentId, CaseState.Suspended, SUSPENSION_SECONDS, reasonHash);
     }
 
     /// @inheritdoc IComponentRegistry
     function dismiss(ComponentId componentId, bytes32 reasonHash) external restricted {
         _requireReason(reasonHash);
-        Component storage component = _known(componentId);
+        _known(componentId);
         _close(componentId, _live(componentId), reasonHash);
-        _enforce(componentId, component);
     }
 
     /// @inheritdoc IComponentRegistry
@@ -199,7 +197,7 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
         component.status = ComponentStatus.Delisted;
         emit ComponentDelisted(componentId, _msgSender(), reasonHash);
         _close(componentId, case_, reasonHash);
-        _enforce(componentId, component);
+        if (component.kind == ComponentKind.Template) _withdrawTemplate(componentId, true);
     }
 
     /// @inheritdoc IComponentRegistry
@@ -212,24 +210,18 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
         // a feed's words name one code, and a code has one holder for ever: linked once, it is linked right
         if (ComponentId.unwrap(modelOf[feedId]) == 0) {
             modelOf[feedId] = componentId;
-            FeedId[] storage feeds = _feeds[componentId];
-            if (feeds.length < MOST_ENFORCED) feeds.push(feedId);
             emit FeedLinked(feedId, componentId);
         }
-        _cap(feedId, componentId, mostEqlOf(componentId));
     }
 
     /// @inheritdoc IComponentRegistry
-    function enforce(FeedId feedId) external returns (uint8 mostEql) {
-        ComponentId componentId = modelOf[feedId];
-        if (ComponentId.unwrap(componentId) == 0) revert Registry_FeedNotLinked(feedId);
-        mostEql = mostEqlOf(componentId);
-        _cap(feedId, componentId, mostEql);
+    function stopFeeds(FeedId[] calldata feedIds, bytes32 reasonHash) external restricted {
+        _setStopped(feedIds, true, reasonHash);
     }
 
     /// @inheritdoc IComponentRegistry
-    function enforceComponent(ComponentId componentId) external {
-        _enforce(componentId, _known(componentId));
+    function resumeFeeds(FeedId[] calldata feedIds, bytes32 reasonHash) external restricted {
+        _setStopped(feedIds, false, reasonHash);
     }
 
     /// @inheritdoc IComponentRegistry
@@ -254,16 +246,6 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
     /// @inheritdoc IComponentRegistry
     function caseOf(ComponentId componentId) external view returns (Case memory) {
         return _cases[componentId];
-    }
-
-    /// @inheritdoc IComponentRegistry
-    function feedsOf(ComponentId componentId) external view returns (FeedId[] memory) {
-        return _feeds[componentId];
-    }
-
-    /// @inheritdoc IComponentRegistry
-    function mostEqlOf(ComponentId componentId) public view returns (uint8) {
-        return statusOf(componentId) == ComponentStatus.Certified ? _components[componentId].eql : LEAST_EQL;
     }
 
     /// @inheritdoc IComponentRegistry
@@ -322,19 +304,12 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
         emit CaseOpened(componentId, _msgSender(), uint40(_answerBy(case_)), reasonHash);
     }
 
-    function _suspend(
-        ComponentId componentId,
-        Component storage component,
-        CaseState state,
-        uint256 durationSeconds,
-        bytes32 reasonHash
-    ) private {
+    function _suspend(ComponentId componentId, CaseState state, uint256 durationSeconds, bytes32 reasonHash) private {
         _requireReason(reasonHash);
         Case storage case_ = _cases[componentId];
         uint40 until = uint40(block.timestamp + durationSeconds);
         (case_.state, case_.suspendedUntil) = (state, until);
         emit ComponentSuspended(componentId, _msgSender(), until, state == CaseState.Urgent, reasonHash);
-        _enforce(componentId, component);
     }
 
     function _close(ComponentId componentId, Case storage case_, bytes32 reasonHash) private {
@@ -342,31 +317,27 @@ contract ComponentRegistry is IComponentRegistry, AccessManaged {
         emit CaseClosed(componentId, _msgSender(), reasonHash);
     }
 
-    /// @dev The last thing any function does: it calls the two contracts where standings are enforced.
-    function _enforce(ComponentId componentId, Component storage component) private {
-        ComponentKind kind = component.kind;
-        if (kind == ComponentKind.Model) {
-            FeedId[] storage feeds = _feeds[componentId];
-            uint256 count = feeds.length; // at most MOST_ENFORCED
-            if (count == 0) return;
-            uint8 mostEql = mostEqlOf(componentId);
-            for (uint256 i = 0; i < count; ++i) _cap(feeds[i], componentId, mostEql);
-        } else if (kind == ComponentKind.Template) {
-            // a mere proposal says nothing about content that another component holds
-            ComponentId holder = holderOf[kind][component.contentHash];
-            if (ComponentId.unwrap(holder) != ComponentId.unwrap(componentId)) return;
-            Template memory template = _templates[componentId];
-            bool withdrawn = component.status == ComponentStatus.Delisted;
-            if (termsStore.isTemplateWithdrawn(template.formulaId, template.feedId) == withdrawn) return;
-            emit TemplateEnforced(componentId, template.formulaId, template.feedId, withdrawn);
-            termsStore.withdrawTemplate(template.formulaId, template.feedId, withdrawn);
-        }
+    /// @dev INV-REG-7. Only a component that holds its content is ever certified or delisted, so no other gets here.
+    function _withdrawTemplate(ComponentId componentId, bool withdrawn) private {
+        Template memory template = _templates[componentId];
+        if (termsStore.isTemplateWithdrawn(template.formulaId, template.feedId) == withdrawn) return;
+        emit TemplateEnforced(componentId, template.formulaId, template.feedId, withdrawn);
+        termsStore.withdrawTemplate(template.formulaId, template.feedId, withdrawn);
     }
 
-    function _cap(FeedId feedId, ComponentId componentId, uint8 mostEql) private {
-        if (registry.capOf(feedId) == mostEql) return;
-        emit FeedEnforced(feedId, componentId, mostEql);
-        registry.capFeed(feedId, mostEql);
+    /// @dev INV-REG-8: this is the only place that caps a feed. It skips a feed that needs no change, so that one decision
+    /// cannot make another fail. The caller chooses the length of the loop.
+    function _setStopped(FeedId[] calldata feedIds, bool stopped, bytes32 reasonHash) private {
+        _requireReason(reasonHash);
+        for (uint256 i = 0; i < feedIds.length; ++i) {
+            FeedId feedId = feedIds[i];
+            termsStore.feedPublishedIn(feedId); // reverts when nobody published it
+            if (isStopped[feedId] == stopped) continue;
+            isStopped[feedId] = stopped;
+            if (stopped) emit FeedStopped(feedId, _msgSender(), reasonHash);
+            else emit FeedResumed(feedId, _msgSender(), reasonHash);
+            registry.capFeed(feedId, stopped ? LOWEST_CAP : NO_CAP);
+        }
     }
 
     function _known(ComponentId componentId) private view returns (Component storage component) {

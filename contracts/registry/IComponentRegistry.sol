@@ -40,7 +40,7 @@ struct Component {
     ComponentKind kind;
     ComponentStatus status; // as stored: never Suspended or Expired
     uint8 conformanceLevel; // 1…4
-    uint8 eql; // 1…4, the most that evidence made with it is worth
+    uint8 eql; // 1…4, the highest evidence level that a new cover on it may ask for
     Version version;
     // slot 1: 20 + 5 + 5 = 30 bytes
     address certifier;
@@ -89,11 +89,11 @@ enum CaseState {
 /// an expiry date. A supervisor can open a case; the publisher or its maintainer has ANSWER_SECONDS to answer. The
 /// supervisor can then suspend the component, and then delist it. Each step needs a reason. Cases and suspensions end
 /// by themselves, an urgent suspension within a week unless it is confirmed.
-/// @dev The status has effect where components are used. A feed linked to a model cannot be anchored above the level
-/// that the model's status allows (`enforce` → `EvidenceRegistry.capFeed`). Nobody can publish terms or bind policies
-/// on the formula of a delisted template (`TermsStore.withdrawTemplate`, then `TermsStore.enforceTerms` for existing
-/// terms). The first component of its kind that was certified with some content holds that content, so a delisted
-/// component cannot return under another name.
+/// @dev A status decides what may be sold, and never what a sold cover pays. Sellers and operators read the status of a
+/// model or a reader. Nobody can publish terms or bind policies on the formula of a delisted template
+/// (`TermsStore.withdrawTemplate`, then `TermsStore.enforceTerms` for existing terms). Evidence ends only by
+/// `stopFeeds`, which names each feed. The first component of its kind that was certified with some content holds that
+/// content, so a delisted component cannot return under another name.
 interface IComponentRegistry {
     event ComponentProposed(
         ComponentId indexed componentId,
@@ -124,7 +124,8 @@ interface IComponentRegistry {
     );
     event ComponentDelisted(ComponentId indexed componentId, address indexed by, bytes32 reasonHash);
     event FeedLinked(FeedId indexed feedId, ComponentId indexed componentId);
-    event FeedEnforced(FeedId indexed feedId, ComponentId indexed componentId, uint8 mostEql);
+    event FeedStopped(FeedId indexed feedId, address indexed by, bytes32 reasonHash);
+    event FeedResumed(FeedId indexed feedId, address indexed by, bytes32 reasonHash);
     event TemplateEnforced(
         ComponentId indexed componentId,
         FormulaId indexed formulaId,
@@ -156,7 +157,6 @@ interface IComponentRegistry {
     error Registry_NotConfirmed(ComponentId componentId);
     error Registry_NoCodeHash();
     error Registry_NoHolder(bytes32 contentHash);
-    error Registry_FeedNotLinked(FeedId feedId);
 
     /// @notice Proposes a version of one of the caller's own components. Anyone can call. Not for templates.
     function propose(ComponentKind kind, Release calldata release) external returns (ComponentId componentId);
@@ -169,15 +169,15 @@ interface IComponentRegistry {
         Release calldata release
     ) external returns (ComponentId componentId);
 
-    /// @notice Withdraws a proposal that is not certified yet. Only the publisher can call.
+    /// @notice Marks a proposal that is not certified yet as withdrawn. Only the publisher can call.
     function withdraw(ComponentId componentId) external;
 
     /// @notice Names who else can answer for a component; 0 for nobody. Only the publisher can call.
     function nameMaintainer(ComponentId componentId, address maintainer) external;
 
-    /// @notice Certifies a component. Restricted. Possible from Proposed, Certified or Expired (renewal) and Delisted
-    /// (listed again), but not while it is suspended or has an open case. Its publisher and maintainer can never
-    /// certify it.
+    /// @notice Certifies a component, renews its certificate, or lists it again. Restricted. Not possible while it is
+    /// suspended or has an open case. Its publisher can never certify it, and cannot block a certificate either, not
+    /// even by a withdrawal.
     /// @param expiresAt a day to two years ahead
     function certify(
         ComponentId componentId,
@@ -215,19 +215,21 @@ interface IComponentRegistry {
 
     /// @notice Links a published feed to the model whose code hash it names. Anyone can call; a second call has no
     /// effect. Only the feed's specification decides.
-    /// @dev Sets the feed's cap to match the model's status at once. Refuses a feed whose code hash no certified
-    /// component has ever had.
+    /// @dev The link tells a rail on which models a pool pays, and changes nothing about the feed's evidence. Refuses a
+    /// feed whose code hash no certified component has ever had.
     /// @param specification RFC 8785 form, as published
     function linkFeed(bytes calldata specification) external returns (FeedId feedId, ComponentId componentId);
 
-    /// @notice Updates the cap of a linked feed to the present status of its model. Anyone can call; a second call has
-    /// no effect.
-    /// @return mostEql the highest level of the feed's new reports; 4 means no cap
-    function enforce(FeedId feedId) external returns (uint8 mostEql);
+    /// @notice Stops the evidence of these published feeds until they are resumed. Restricted. Operators then sign no
+    /// report of them, at any level, so their open covers are refunded at their reporting deadlines. Anchored evidence
+    /// stays as it is.
+    /// @dev Each feed is also capped at level 1 in `registry`, so that no report of a higher level can be sent there,
+    /// whenever it was signed. A feed that is stopped already is skipped.
+    function stopFeeds(FeedId[] calldata feedIds, bytes32 reasonHash) external;
 
-    /// @notice Like `enforce`, for the first MOST_ENFORCED feeds linked to a model. For a template, updates its mark in
-    /// the terms store.
-    function enforceComponent(ComponentId componentId) external;
+    /// @notice Lets these published feeds have evidence again, and lifts their caps. Restricted. A feed that is not
+    /// stopped is skipped.
+    function resumeFeeds(FeedId[] calldata feedIds, bytes32 reasonHash) external;
 
     /// @notice Returns the conformance level, the present status (2: certified; see ComponentStatus) and the expiry of
     /// the certificate, as rails and others need them. (0, 0, 0) if the component is unknown.
@@ -248,12 +250,8 @@ interface IComponentRegistry {
     /// @notice Returns the model that a feed is linked to, or 0 if none.
     function modelOf(FeedId feedId) external view returns (ComponentId);
 
-    /// @notice Returns the first feeds linked to a model, at most MOST_ENFORCED.
-    function feedsOf(ComponentId componentId) external view returns (FeedId[] memory);
-
-    /// @notice Returns the highest level that evidence made with this component can have now: its EQL while it is
-    /// certified, otherwise 1.
-    function mostEqlOf(ComponentId componentId) external view returns (uint8);
+    /// @notice Returns whether `stopFeeds` has stopped the evidence of a feed.
+    function isStopped(FeedId feedId) external view returns (bool);
 
     function latestVersionOf(LineageId lineageId) external view returns (Version);
 

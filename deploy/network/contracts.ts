@@ -25,7 +25,7 @@ import type { Plan } from './plan.ts'
 import { rehearse, reprice } from './rehearse.ts'
 import { checkRequirements, FEE_MARGIN, type RequirementsOptions } from './requirements.ts'
 import type { ChainRules } from './rules.ts'
-import { type Settings, settingsOf, testToken } from './settings.ts'
+import { type ReleasedAddresses, type Settings, settingsOf, testToken } from './settings.ts'
 
 export interface ContractsOptions {
   deployer: Address
@@ -61,7 +61,7 @@ export async function planContracts(client: DeployedNetwork['client'], options: 
   const { manifest, isOfRelease } = await begun(client, manifestFile, {
     written,
     settings,
-    withRailFactory: railFactory => settingsOf(written, deployer, asset, railFactory),
+    withReleased: released => settingsOf(written, deployer, asset, released),
     attestations: attestations.address,
     isNew,
   })
@@ -125,8 +125,8 @@ export const unfinished = (file: string) => `${file}.unfinished`
 interface BegunOptions {
   written: WrittenParameters
   settings: Settings
-  /** Returns the settings with the rail factory of an earlier release. */
-  withRailFactory(address: Address): Settings
+  /** Returns the settings with contracts of an earlier release. */
+  withReleased(released: ReleasedAddresses): Settings
   attestations: Address
   isNew: boolean
 }
@@ -138,13 +138,13 @@ interface BegunOptions {
 async function begun(
   client: DeployedNetwork['client'],
   file: string,
-  { written, settings, withRailFactory, attestations, isNew }: BegunOptions,
+  { written, settings, withReleased, attestations, isNew }: BegunOptions,
 ): Promise<{ manifest: Manifest; isOfRelease: boolean }> {
   const identity = await withChainErrors(() => identifyChain(client))
   // where the file of an earlier run is lost, events are looked for in all blocks
   const deployedAtBlock = isNew ? Number(await withChainErrors(() => client.getBlockNumber())) : 0
-  function planWith(railFactory?: Address) {
-    const used = railFactory ? withRailFactory(railFactory) : settings
+  function planWith(released?: ReleasedAddresses) {
+    const used = released ? withReleased(released) : settings
     const chain = { chainId: client.chain.id, ...identity, deployedAtBlock }
     return { written, settings: used, manifest: createManifest(used, attestations, chain) }
   }

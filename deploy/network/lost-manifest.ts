@@ -14,7 +14,7 @@ import { withoutSharedLimits } from '../upgrade/shared-limits.ts'
 import { contractsThere } from './carry-out.ts'
 import type { WrittenParameters } from './parameters.ts'
 import { initCodeOf } from './plan.ts'
-import { type Settings, scaled } from './settings.ts'
+import { type ReleasedAddresses, type Settings, scaled } from './settings.ts'
 import { isWired } from './wiring.ts'
 
 interface PlannedDeployment {
@@ -24,8 +24,8 @@ interface PlannedDeployment {
   manifest: Manifest
 }
 
-/** Finds the factory that was first given a role for opening rails. The code of earlier releases gave it another address. */
-async function findFirstRailFactory(client: PublicClient, accessManager: Address): Promise<Address | undefined> {
+/** Finds the rail factory and the component registry that were first given their roles. The code of earlier releases gave them other addresses. */
+async function findFirstContracts(client: PublicClient, accessManager: Address): Promise<ReleasedAddresses> {
   const assignments = await readEvents(client, {
     address: accessManager,
     abi: accessManagerAbi,
@@ -33,32 +33,37 @@ async function findFirstRailFactory(client: PublicClient, accessManager: Address
     fromBlock: 0n,
     strict: true,
   })
-  const opening = toFunctionSelector(`function ${OPEN_RAIL}`)
-  return assignments.find(({ args }) => args.selector === opening)?.args.target
+  const targetOf = (signature: string) =>
+    assignments.find(({ args }) => args.selector === toFunctionSelector(`function ${signature}`))?.args.target
+  return { railFactory: targetOf(OPEN_RAIL), components: targetOf('certify(bytes32,uint8,uint8,uint40,bytes32)') }
 }
 
 /**
- * @param planWith plans the deployment, with today's rail factory or with the given one
+ * @param planWith plans the deployment, with today's contracts or with the given ones
  * @returns null if today's plan describes the chain: its contracts are all there, or no contract has its roles yet
  * @throws NexusError `manifest-missing` if the roles belong to contracts whose addresses this version cannot compute
  */
 export async function recoverManifest(
   client: PublicClient,
   file: string,
-  planWith: (railFactory?: Address) => PlannedDeployment,
+  planWith: (released?: ReleasedAddresses) => PlannedDeployment,
 ): Promise<Manifest | null> {
   const today = planWith()
   const { accessManager, contracts } = today.settings.plan
   const present = await contractsThere(client, today.settings.plan)
   if (present.size === contracts.length || !present.has(accessManager)) return null
-  const { rails } = today.manifest
-  const isFactoryMissing = rails && !present.has(rails.factory)
-  const railFactory = isFactoryMissing ? await readChain(() => findFirstRailFactory(client, accessManager)) : undefined
-  if (!railFactory && !(await readChain(() => isWired(client, today.settings.plan)))) return null
+  const { rails, registries } = today.manifest
+  const isMissing = (address: Address | undefined) => address !== undefined && !present.has(address)
+  const isOfOtherCode = isMissing(rails?.factory) || isMissing(registries?.component)
+  const first = isOfOtherCode ? await readChain(() => findFirstContracts(client, accessManager)) : {}
+  // A network can have gained its rails later, and these are no part of its first deployment.
+  const released = { railFactory: rails && first.railFactory, components: first.components }
+  const isReleased = Boolean(released.railFactory ?? released.components)
+  if (!isReleased && !(await readChain(() => isWired(client, today.settings.plan)))) return null
 
-  const planned = railFactory ? planWith(railFactory) : today
+  const planned = isReleased ? planWith(released) : today
   const { plan } = planned.settings
-  const there = railFactory ? await contractsThere(client, plan) : present
+  const there = isReleased ? await contractsThere(client, plan) : present
   const missing = plan.contracts.filter(({ address }) => !there.has(address)).map(({ name }) => name)
   const manifest = missing.includes('SharedLimits') ? withoutSharedLimits(planned.manifest) : planned.manifest
   if (missing.every(name => name === 'SharedLimits')) return manifest

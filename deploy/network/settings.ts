@@ -112,6 +112,12 @@ export function resolveParameters(written: WrittenParameters, deployer: Address,
   return { parameters, options, token, challengeSeconds }
 }
 
+/** The contracts of a deployment whose code an earlier release gave another address. */
+export interface ReleasedAddresses {
+  railFactory?: Address | undefined
+  components?: Address | undefined
+}
+
 /**
  * @param asset the token that the parameters name, as it describes itself; null for the test token
  * @param railFactory that of an earlier release. The plan then has the addresses that follow from it, and cannot be deployed
@@ -120,7 +126,7 @@ export function settingsOf(
   written: WrittenParameters,
   deployer: Address,
   asset: Asset | null,
-  railFactory?: Address,
+  { railFactory, components }: ReleasedAddresses = {},
 ): Settings {
   const { parameters, options, token, challengeSeconds } = resolveParameters(written, deployer, asset)
   const { blockTime } = written
@@ -128,13 +134,21 @@ export function settingsOf(
   const salt = sha256Hex(canonicalBytes({ ...written, deployer }))
   const planWith = (kept?: Map<string, Address>) =>
     planOf(systemsModule(options, written.systems), parameters, salt, kept)
-  function planWithFactory(address: Address): Plan {
-    const plan = planWith(new Map([['RailFactory', address]]))
-    const factories = planWith().contracts.flatMap(one => (one.name === 'RailFactory' ? { ...one, address } : []))
-    return { ...plan, contracts: [...plan.contracts.filter(({ name }) => name !== 'RailGovernor'), ...factories] }
+  const kept = new Map<string, Address>()
+  if (components) kept.set('ComponentRegistry', components)
+  if (railFactory) kept.set('RailFactory', railFactory)
+  function planWithReleased(): Plan {
+    const plan = planWith(kept)
+    const released = planWith().contracts.flatMap(one => {
+      const address = kept.get(one.name)
+      return address ? { ...one, address } : []
+    })
+    // The governor of an earlier factory has other code too, and no manifest names it.
+    const others = plan.contracts.filter(({ name }) => !railFactory || name !== 'RailGovernor')
+    return { ...plan, contracts: [...others, ...released] }
   }
   return {
-    plan: railFactory ? planWithFactory(railFactory) : planWith(),
+    plan: kept.size > 0 ? planWithReleased() : planWith(),
     salt,
     asset: token,
     assetAddress: asset?.address,

@@ -7,6 +7,7 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { addressAt, type ContractName, contracts } from '@nexus/chain/contracts'
 import { hasSystem } from '@nexus/chain/systems'
+import { isCappedByStanding } from '@nexus/cover/recall/cap-risk'
 import { NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { codeBook } from './code.ts'
@@ -190,6 +191,14 @@ export const weaknesses: readonly Weakness[] = [
     today:
       'arbiters follow their duties also on holidays, and leave each panel on which they cannot sit, which is free. A dropped arbiter joins with another account, which needs a new credential and bond',
     check: hasCode({ ArbiterRegister: [...FIRST_FIVE, 'sixth'] }),
+  },
+  {
+    id: 'caps',
+    contract: 'ComponentRegistry',
+    risk: "anyone can cap a feed whose model's certificate has ended or is suspended, so that its sold covers are refunded instead of paid, and a publisher can block a renewal. It stays through an upgrade, but binds no later generation",
+    today:
+      "renew each model's certificate until the evidence of its covers is due: `nexus doctor` names each exposed cover, and the seats get a duty. Sell new covers in a new generation (docs/how-to/brake.md)",
+    check: when(network => hasSystem(network.manifest, 'covers') && isCappedByStanding(network)),
   },
 ]
 

@@ -49,7 +49,7 @@ describe('the catalogue of packs', function () {
       await world.act(author, 'pack', 'publish', world.file(`www/${id}.zip`), '--uri', `${host.url}/${id}.zip`)
     }
     for (const id of ['lakes', 'swapped'])
-      await world.act(governor, ...`registry certify ${id} --cl 2 --eql 1 --expires 2027-12-31 --reason ok`.split(' '))
+      await world.act(governor, ...`registry certify ${id} --cl 1 --eql 1 --expires 2027-12-31 --reason ok`.split(' '))
     writeFileSync(world.file('www/swapped.zip'), toZip(lakeFiles()))
     await sellCover()
     host.requested.length = 0

@@ -47,9 +47,25 @@ export function Changes({ calls, money, effects, end, children }: ChangesProps) 
         {children}
       </Rows>
       <Subjects calls={calls} />
+      {!end && <Recalled calls={calls} />}
       <EffectNotes effects={effects} />
     </div>
   )
+}
+
+/** It loads apart, because few decisions recall a component. */
+const ExposureOf = lazy(() => import('./nvm/exposure.tsx').then(one => ({ default: one.ExposureOf })))
+
+/** Shows what rests on each component that the calls suspend or delist. */
+function Recalled({ calls }: Pick<ChangesProps, 'calls'>) {
+  const ids = calls
+    .filter(call => /^ComponentRegistry\.(suspend|confirm|delist)/.test(`${call.contract}.${call.function}`))
+    .map(({ args }) => `${args[0]?.value}`)
+  return [...new Set(ids)].map(id => (
+    <Suspense key={id} fallback={<Loading />}>
+      <ExposureOf id={id} />
+    </Suspense>
+  ))
 }
 
 /** Apart, because few decisions give somebody a power. */

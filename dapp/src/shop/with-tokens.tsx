@@ -82,6 +82,8 @@ export function BuyWithTokens({ cover, proposed, allowUnmeasured, changed }: Buy
       'not-measured': () => say('sale.not-measured'),
       'measurement-unchecked': () => say('sale.measurement-unchecked'),
       'feed-capped': () => say('sale.feed-capped'),
+      recalled: () => say('sale.recalled'),
+      'weak-certificate': () => say('sale.weak-certificate'),
       'never-pays': () => say('sale.never-pays'),
       'pays-token': () => say('buy.token-account'),
       'bad-address': () => say('buy.no-account'),

@@ -8,6 +8,7 @@ import { openingText } from '@nexus/governance/rail/opening-text'
 import { openWithBudgetCall } from '@nexus/governance/rail/rail-file'
 import { componentKinds } from '@nexus/governance/registry/component'
 import { installedRelease } from '@nexus/governance/registry/installed'
+import { inputError } from '@nexus/kit/errors'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { decodeFunctionData, slice } from 'viem'
 import { wait, warning } from '../../engine/items.ts'
@@ -16,8 +17,8 @@ import type { RailModel } from '../models.ts'
 import { fact, type RailItem, send } from '../step.ts'
 import type { RailWorld } from '../world.ts'
 
-/** What the rail asks for. The seats can certify a model on other terms first. */
-const CERTIFICATE = { minLevel: 2, eql: 3, seconds: 720 * DAY }
+/** The certificate that a rail asks for. A higher conformance level needs a report, so only the seats state one. */
+const CERTIFICATE = { level: 1, eql: 3, seconds: 720 * DAY }
 /** The end of a certificate is rounded to this, so that the request stays the same from day to day. */
 const MONTH = 30 * DAY
 const SELECTOR_AND_ID_BYTES = 36
@@ -41,7 +42,7 @@ export async function planModels({ network, models, pools }: RailWorld): Promise
     )
       return [
         warning(
-          `the certificate of ${name} ends on ${formatUtcSeconds(component.expiresAt)}, before the season does: ask a seat to renew it, or the covers get no evidence`,
+          `the certificate of ${name} ends on ${formatUtcSeconds(component.expiresAt)}, before the season does: ask a seat to renew it, because a rail endorses only pools on certified models`,
         ),
       ]
     if (component || !installed) return []
@@ -57,12 +58,30 @@ export async function planModels({ network, models, pools }: RailWorld): Promise
   })
 }
 
-function certifyCalls({ network, file, now, terms }: RailWorld, models: readonly RailModel[]): Call[] {
+/** A renewal keeps the level that the seats have stated. */
+const levelOf = ({ component }: RailModel): number => component?.conformanceLevel || CERTIFICATE.level
+
+/** @throws NexusError `level-not-stated` */
+function requireLevel({ file, catalogue }: RailWorld, model: RailModel): void {
+  if (file.leastLevel <= levelOf(model)) return
+  const { name, component, installed } = model
+  const pack = catalogue.packs().find(({ models }) => models.some(({ codeHash }) => codeHash === installed?.codeHash))
+  const propose = component
+    ? ''
+    : `nexus registry propose --pack ${pack?.id} --model ${installed?.id} --component-version ${installed?.version}, and then `
+  throw inputError(
+    'level-not-stated',
+    `"leastLevel" is ${file.leastLevel}, and the model ${name} has no certificate of CL${file.leastLevel}. A rail asks only for CL${CERTIFICATE.level}, because a higher level needs a published report. Lower "leastLevel", or give the seats a report, for: ${propose}nexus registry certify ${component?.componentId ?? name} --cl ${file.leastLevel} --eql ${component?.eql || CERTIFICATE.eql} --expires DATE --reason-file REPORT --publish-reason`,
+    { model: name, leastLevel: file.leastLevel },
+  )
+}
+
+function certifyCalls({ network, now, terms }: RailWorld, models: readonly RailModel[]): Call[] {
   const expiresAt = now - (now % MONTH) + CERTIFICATE.seconds
-  return models.flatMap(({ component }) => {
+  return models.flatMap(model => {
+    const { component } = model
     if (!component) return []
-    const level = Math.max(component.conformanceLevel || CERTIFICATE.minLevel, file.leastLevel)
-    const args = [component.componentId, level, component.eql || CERTIFICATE.eql, expiresAt, terms.reasonHash]
+    const args = [component.componentId, levelOf(model), component.eql || CERTIFICATE.eql, expiresAt, terms.reasonHash]
     return encodeCall({ label: 'certify', ...componentRegistry(network), functionName: 'certify', args })
   })
 }
@@ -71,8 +90,12 @@ export async function planOpening(world: RailWorld): Promise<RailItem[]> {
   const { network, rail, file, budget, asset } = world
   const models = world.models.filter(model => !isTakenDown(model))
   const lacking = models.filter(({ certifiedId }) => !certifiedId)
+  for (const model of lacking) requireLevel(world, model)
   const calls = certifyCalls(world, lacking)
-  const text = [...lacking.map(({ name }) => `certify ${name}`), ...(rail ? [] : ['open the rail'])].join(' and ')
+  const text = [
+    ...lacking.map(model => `certify ${model.name} at CL${levelOf(model)}`),
+    ...(rail ? [] : ['open the rail']),
+  ].join(' and ')
   const deciding = network.manifest.governance ? 'the seats decide' : "the network's admin decides"
   const later = calls.length < lacking.length ? [wait(`after this apply, ${deciding} to ${text}`)] : undefined
   if (rail) {

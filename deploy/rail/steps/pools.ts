@@ -1,9 +1,11 @@
 /** Each pool is opened, endorsed, funded and subsidised. */
+
 import { amountText } from '@nexus/actions/asset'
 import { listingAdvice, readIsListed } from '@nexus/cover/onchain/pools/listing'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { findPlaybookRisks } from '@nexus/cover/playbooks/risks'
+import { isRecalled } from '@nexus/evidence/recall/code'
 import { endorsementCall } from '@nexus/governance/rail/actions/pools'
 import { readPoolInForce } from '@nexus/governance/rail/file/pools'
 import { findMotion, hasFailed, isUnderWay, listVotedPools, motionKey } from '@nexus/governance/rail/file/proposals'
@@ -61,6 +63,8 @@ async function planPool(world: RailWorld, pool: RailPool): Promise<RailItem[]> {
         `the members withdrew their endorsement of the pool ${name} by proposal ${withdrawn.number}, so apply proposes nothing for it`,
       ),
     ]
+  if (!poolId && world.models.some(one => pool.modelKeys.includes(one.key) && isRecalled(one.component?.status)))
+    return [warning(`${name}: apply opens no pool on a model that is suspended or delisted`)]
   const risks = await world.once(`risks ${name}`, () =>
     findPlaybookRisks(world.book, name, {
       ...designContext(world),

@@ -46,7 +46,7 @@ const END_SALES = 'endSales()'
  * The class of each power of the suite. Three seats act before anybody can answer, so ordinary decisions only stop, dispute or
  * take back; what moves capital or the standing of a component waits for a time in which it can be vetoed. `grantRole` and its like
  * are on no list, since one entry speaks for all roles. What everybody may call is listed where decisions bring it along, so that it
- * does not lift them: `enforce` only carries out what a standing says.
+ * does not lift them: `enforceTerms` only carries out what a standing says.
  */
 export const classTable: readonly ClassEntry[] = [
   { contract: 'AccessManager', kind: 'accessManager' },
@@ -138,13 +138,16 @@ export const classTable: readonly ClassEntry[] = [
   {
     contract: 'ComponentRegistry',
     functions: {
-      ordinary: ['openCase(bytes32,bytes32)', 'suspendUrgently(bytes32,bytes32)', 'enforce(bytes32)'],
+      ordinary: ['openCase(bytes32,bytes32)', 'suspendUrgently(bytes32,bytes32)'],
       ratification: [
         'certify(bytes32,uint8,uint8,uint40,bytes32)',
         'suspend(bytes32,bytes32)',
         'confirm(bytes32,bytes32)',
         'dismiss(bytes32,bytes32)',
         'delist(bytes32,bytes32)',
+        // A stop turns payouts into refunds, as `rule` does when it voids a pack for good.
+        'stopFeeds(bytes32[],bytes32)',
+        'resumeFeeds(bytes32[],bytes32)',
       ],
     },
   },

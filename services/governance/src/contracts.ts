@@ -1,4 +1,5 @@
 import { abis } from '@nexus/chain/abis'
+import { cappingRegistryAbi } from '@nexus/chain/capping-registry'
 import { addressAt, type ContractName, placed } from '@nexus/chain/contracts'
 import { eachOnce } from '@nexus/chain/each-once'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
@@ -77,6 +78,12 @@ const poolContracts = (name: string, pool: Address, parts: SeasonPoolParts | und
 const nameOfCode = (manifest: Manifest, name: ContractName): ContractName =>
   name === 'OperatorBonds' && hasEvidenceBonds(manifest) ? 'EvidenceBonds' : name
 
+/** A network keeps its component registry, and the manifest does not say of which release that is. */
+const anyRegistryAbi: Abi = [...abis.ComponentRegistry, ...cappingRegistryAbi]
+
+const abiOf = (manifest: Manifest, name: ContractName): Abi =>
+  name === 'ComponentRegistry' ? anyRegistryAbi : abis[nameOfCode(manifest, name)]
+
 /**
  * Everything that the manifest names, and what a rail consists of. Pools and assets go by `RiskPool:NAME` or `SeasonPool:NAME`, and
  * `Asset:SYMBOL`. A contract that has a successor goes by `NAME:generation-N`, and a rail factory by `RailFactory:closed-N`.
@@ -94,7 +101,7 @@ function contractsOfGeneration(manifest: Manifest, rail?: RailAddresses): Named[
   const { governance, pools, seasonPools = {}, assets } = manifest
   return [
     ...(rail ? railContracts(rail) : []),
-    ...placed.flatMap(([name, place]) => named(name, addressAt(manifest, place), abis[nameOfCode(manifest, name)])),
+    ...placed.flatMap(([name, place]) => named(name, addressAt(manifest, place), abiOf(manifest, name))),
     ...(manifest.rails?.earlierFactories ?? []).flatMap((address, n) =>
       named(`RailFactory:closed-${n + 1}`, address, abis.RailFactory),
     ),
@@ -115,6 +122,6 @@ export function contractNamed(contracts: readonly Named[], name: string): Named 
 }
 
 /** The events and errors of all contracts, each once. */
-export const eventsAndErrorsAbi: Abi = eachOnce(...Object.values<Abi>(abis)).filter(
+export const eventsAndErrorsAbi: Abi = eachOnce(...Object.values<Abi>(abis), cappingRegistryAbi).filter(
   ({ type }) => type === 'error' || type === 'event',
 )

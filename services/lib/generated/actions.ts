@@ -412,7 +412,7 @@ export type NexusActions = {
       /** Your reason. It becomes public for ever. */
       reason: string
     }>
-    /** When time changes the standing of a model, its feeds keep their old level until somebody updates them. Anyone can do this. */
+    /** Its feeds are still capped below its certificate, so their covers may get no evidence. Anyone can do this. */
     enforceStanding: ActionMethod<{
       /** Component */
       component: Code
@@ -506,6 +506,13 @@ export type NexusActions = {
       /** Your reason. It becomes public for ever. */
       reason: string
     }>
+    /** This proposes a certificate that is high and long enough for the evidence of its sold covers, and votes yes. Only the holder of a seat can do this. */
+    protectCovers: ActionMethod<{
+      /** Component */
+      component: Code
+      /** Your reason. It becomes public for ever. */
+      reason: string
+    }>
     /** This proposes to put these versions in force for two years, and votes yes. Only the holder of a seat can do this. */
     ratifyNips: ActionMethod<{
       /** Numbers of the NIPs */
@@ -550,6 +557,13 @@ export type NexusActions = {
       /** Your reason. It becomes public for ever. */
       reason: string
     }>
+    /** This proposes that operators sign its stopped feeds again, and votes yes. Only the holder of a seat can do this. */
+    resumeEvidence: ActionMethod<{
+      /** Component */
+      component: Code
+      /** Your reason. It becomes public for ever. */
+      reason: string
+    }>
     /** This proposes to revoke the arbiter’s credential, and votes yes. It is then drawn for no new panel. Only the holder of a seat can do this. */
     revokeArbiter: ActionMethod<{
       /** Account */
@@ -561,6 +575,13 @@ export type NexusActions = {
     revokeStream: ActionMethod<{
       /** Award */
       award: Code
+      /** Your reason. It becomes public for ever. */
+      reason: string
+    }>
+    /** This proposes to stop the feeds that run it, and votes yes. Their open covers are then refunded instead of paid. Only the holder of a seat can do this. */
+    stopEvidence: ActionMethod<{
+      /** Component */
+      component: Code
       /** Your reason. It becomes public for ever. */
       reason: string
     }>

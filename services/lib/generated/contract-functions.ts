@@ -8,7 +8,7 @@ export interface ContractFunctions {
   CharterRegistry: 'amend' | 'changeKeeper' | 'open' | 'setAuthority'
   CommonsFund: 'announce' | 'awardCompensation' | 'collect' | 'deposit' | 'fetch' | 'grant' | 'lapse' | 'pledge' | 'redirect' | 'redirectFor' | 'release' | 'revoke' | 'setAuthority' | 'stream' | 'take'
   CompetenceCredentials: 'issue' | 'revoke' | 'revokeFor' | 'setAuthority' | 'setIssuer'
-  ComponentRegistry: 'answer' | 'certify' | 'confirm' | 'delist' | 'dismiss' | 'enforce' | 'enforceComponent' | 'linkFeed' | 'nameMaintainer' | 'openCase' | 'propose' | 'proposeTemplate' | 'setAuthority' | 'suspend' | 'suspendUrgently' | 'withdraw'
+  ComponentRegistry: 'answer' | 'certify' | 'confirm' | 'delist' | 'dismiss' | 'linkFeed' | 'nameMaintainer' | 'openCase' | 'propose' | 'proposeTemplate' | 'resumeFeeds' | 'setAuthority' | 'stopFeeds' | 'suspend' | 'suspendUrgently' | 'withdraw'
   Constitution: 'add' | 'remove'
   CoverBook: 'approve' | 'bind' | 'cancel' | 'cancelNonce' | 'expose' | 'extendPause' | 'listPool' | 'pause' | 'safeTransferFrom' | 'setApprovalForAll' | 'setAuthority' | 'settle' | 'transferFrom'
   CoverLosses: never

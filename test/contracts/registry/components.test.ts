@@ -109,7 +109,7 @@ describe('Component registry: proposing', () => {
     expect((await as.componentOf(componentId)).contentHash).to.equal(await as.templateKey(formulaId, feedId))
   })
 
-  it('lets the publisher alone take back what is only proposed, for good', async () => {
+  it('lets the publisher alone take back what is only proposed', async () => {
     const w = await networkHelpers.loadFixture(deploy)
     const componentId = await propose(w)
     await expect(w.components.connect(w.stranger).withdraw(componentId))
@@ -144,11 +144,9 @@ describe('Component registry: proposing', () => {
     for (const call of [
       () => pub.componentOf(none),
       () => pub.statusOf(none),
-      () => pub.mostEqlOf(none),
       () => pub.withdraw(none),
       () => pub.nameMaintainer(none, ZeroAddress),
       () => pub.answer(none, REASON),
-      () => pub.enforceComponent(none),
       () => cert.certify(none, 1, 1, expiresAt, REASON),
       () => sup.openCase(none, REASON),
       () => sup.suspend(none, REASON),
@@ -177,12 +175,10 @@ describe('Component registry: certifying', () => {
       BigInt(now),
       3n,
     ])
-    expect(await w.components.mostEqlOf(componentId)).to.equal(3n)
     await networkHelpers.time.increaseTo(now + DAY - 1)
     expect(await standing(w, componentId)).to.equal(Status.certified)
     await networkHelpers.time.increaseTo(now + DAY)
     expect(await standing(w, componentId)).to.equal(Status.expired)
-    expect(await w.components.mostEqlOf(componentId)).to.equal(1n)
     await certify(w, componentId, { cl: 4, eql: 4 })
     expect((await w.components.standingOf(componentId)).conformanceLevel).to.equal(4n)
   })
@@ -213,18 +209,26 @@ describe('Component registry: certifying', () => {
     )
   })
 
-  it('is never done by the publisher or its maintainer, whatever roles they hold', async () => {
+  it('is never done by the publisher, whatever roles it holds', async () => {
     const w = await networkHelpers.loadFixture(deploy)
     const componentId = await propose(w, {}, Kind.model, w.certifier)
     const expiresAt = await inOneYear()
     await expect(w.components.connect(w.certifier).certify(componentId, 1, 1, expiresAt, REASON))
       .to.be.revertedWithCustomError(w.components, 'Registry_OwnComponent')
       .withArgs(componentId, w.certifier.address)
-    const other = await propose(w, { contentHash: hash('other') })
-    await w.components.connect(w.publisher).nameMaintainer(other, w.certifier.address)
-    await expect(w.components.connect(w.certifier).certify(other, 1, 1, expiresAt, REASON))
-      .to.be.revertedWithCustomError(w.components, 'Registry_OwnComponent')
-      .withArgs(other, w.certifier.address)
+  })
+
+  it('cannot be blocked by a publisher who names the certifier as its maintainer', async () => {
+    const w = await networkHelpers.loadFixture(certified)
+    await w.components.connect(w.publisher).nameMaintainer(w.componentId, w.certifier.address)
+    await networkHelpers.time.increase(300 * DAY)
+    await certify(w, w.componentId)
+    await networkHelpers.time.increase(300 * DAY)
+    expect(await w.components.statusOf(w.componentId)).to.equal(Status.certified)
+    await expect(w.components.connect(w.publisher).withdraw(w.componentId)).to.be.revertedWithCustomError(
+      w.components,
+      'Registry_WrongStatus',
+    )
   })
 
   it('gives content to one component for ever: nothing delisted comes back under another name', async () => {
@@ -478,7 +482,7 @@ describe('Component registry: every action in every state', () => {
   const table: Record<string, Record<State, bigint | string>> = {
     certify: {
       proposed: listed,
-      withdrawn: 'Registry_WrongStatus',
+      withdrawn: listed,
       certified: listed,
       accused: 'Registry_CaseOpen',
       urgent: 'Registry_CaseOpen',

@@ -1,7 +1,6 @@
 import { expect } from 'chai'
 import { anchor, headerOf, nextOf, type Report } from '../evidence/world.ts'
 import {
-  ANSWER,
   certified,
   certify,
   DAY,
@@ -19,17 +18,14 @@ import {
   REASON,
   release,
   Status,
-  SUSPENSION,
   specificationOf,
   suspend,
-  URGENT,
   version,
   type World,
   YEAR,
   ZeroHash,
 } from './world.ts'
 
-const MAX_ENFORCED = 16
 const CODE = release().contentHash
 const bytes = (text: string) => ethers.hexlify(ethers.toUtf8Bytes(text))
 
@@ -41,84 +37,94 @@ function report(w: World, feedId: string, eql: number) {
 }
 
 describe('A feed of a model', () => {
-  it('is linked by anyone, by its own words, and takes on the level of the model', async () => {
+  it('is linked by anyone, by its own words, once', async () => {
     const w = await networkHelpers.loadFixture(certified)
     const { specification, feedId } = await publishFeed(w)
     const as = w.components.connect(w.stranger)
     expect(await as.codeHashIn(specification)).to.equal(CODE)
-    await expect(as.linkFeed(specification))
-      .to.emit(as, 'FeedLinked')
-      .withArgs(feedId, w.componentId)
-      .and.to.emit(as, 'FeedEnforced')
-      .withArgs(feedId, w.componentId, 3)
+    await expect(as.linkFeed(specification)).to.emit(as, 'FeedLinked').withArgs(feedId, w.componentId)
     expect(await as.modelOf(feedId)).to.equal(w.componentId)
-    expect(await as.feedsOf(w.componentId)).to.deep.equal([feedId])
-    expect(await w.evidence.registry.capOf(feedId)).to.equal(3n)
     await expect(as.linkFeed(specification)).to.not.emit(as, 'FeedLinked')
-    expect(await as.feedsOf(w.componentId)).to.deep.equal([feedId])
   })
 
-  it('is anchored no more at its old level once the model is suspended, and again when that is over', async () => {
+  it('is anchored at every level whatever becomes of its model, and whenever it is linked (INV-REG-8)', async () => {
+    const changes: Record<string, (w: World, componentId: string) => Promise<unknown>> = {
+      'certified for a lower level': (w, id) => certify(w, id, { eql: 1 }),
+      'suspended urgently': (w, id) => w.components.connect(w.guardian).suspendUrgently(id, REASON),
+      suspended: suspend,
+      delisted: delist,
+      expired: () => networkHelpers.time.increase(YEAR),
+    }
+    for (const [name, change] of Object.entries(changes)) {
+      const w = await networkHelpers.loadFixture(linked)
+      const late = await publishFeed(w, { params: { n: 'late' } })
+      await change(w, w.componentId)
+      for (const { feedId, specification } of [w, late]) {
+        await w.components.connect(w.stranger).linkFeed(specification)
+        expect(await w.evidence.registry.capOf(feedId), name).to.equal(4n)
+        expect(await w.components.isStopped(feedId), name).to.equal(false)
+        await report(w, feedId, 4)
+      }
+    }
+  })
+
+  it('is stopped and resumed by a decision that names it, and no other feed with it', async () => {
     const w = await networkHelpers.loadFixture(linked)
-    const { registry } = w.evidence
-    await report(w, w.feedId, 3)
-    await expect(report(w, w.feedId, 4))
-      .to.be.revertedWithCustomError(registry, 'Evidence_EqlAboveCap')
-      .withArgs(4, 3)
-    await suspend(w, w.componentId) // caps what is linked by itself
-    for (const eql of [2, 3])
-      await expect(report(w, w.feedId, eql))
-        .to.be.revertedWithCustomError(registry, 'Evidence_EqlAboveCap')
-        .withArgs(eql, 1)
-    await report(w, w.feedId, 1)
-    await networkHelpers.time.increase(SUSPENSION)
-    await expect(w.components.connect(w.stranger).enforce(w.feedId))
-      .to.emit(w.components, 'FeedEnforced')
-      .withArgs(w.feedId, w.componentId, 3)
-    await report(w, w.feedId, 3)
+    const other = await publishFeed(w, { params: { n: 'other' } })
+    const uncertified = await publishFeed(w, { modelCodeHash: hash('unknown code') })
+    const feedIds = [w.feedId, uncertified.feedId]
+    const as = w.components.connect(w.ruler)
+    await expect(as.stopFeeds(feedIds, REASON)).to.emit(as, 'FeedStopped').withArgs(w.feedId, w.ruler.address, REASON)
+    for (const feedId of feedIds) {
+      expect(await as.isStopped(feedId)).to.equal(true)
+      await expect(report(w, feedId, 2))
+        .to.be.revertedWithCustomError(w.evidence.registry, 'Evidence_EqlAboveCap')
+        .withArgs(2, 1)
+    }
+    expect(await as.isStopped(other.feedId)).to.equal(false)
+    await report(w, other.feedId, 4)
+    await expect(as.resumeFeeds(feedIds, REASON)).to.emit(as, 'FeedResumed').withArgs(w.feedId, w.ruler.address, REASON)
+    expect(await as.isStopped(w.feedId)).to.equal(false)
+    await report(w, w.feedId, 4)
   })
 
-  it('follows the model whatever becomes of it: urgent, dismissed, delisted, certified again, expired', async () => {
-    const w = await networkHelpers.loadFixture(linked)
-    const cap = () => w.evidence.registry.capOf(w.feedId)
-    const { components, componentId } = w
-    await components.connect(w.guardian).suspendUrgently(componentId, REASON)
-    expect(await cap()).to.equal(1n)
-    await components.connect(w.supervisor).dismiss(componentId, REASON)
-    expect(await cap()).to.equal(3n)
-    await delist(w, componentId)
-    expect(await cap()).to.equal(1n)
-    await certify(w, componentId, { eql: 4 })
-    expect(await cap()).to.equal(4n)
-    await certify(w, componentId, { eql: 2 })
-    expect(await cap()).to.equal(2n)
-    await networkHelpers.time.increase(YEAR)
-    expect(await components.enforce.staticCall(w.feedId)).to.equal(1n)
-    await components.connect(w.stranger).enforce(w.feedId)
-    expect(await cap()).to.equal(1n)
-  })
-
-  it('stays capped while an urgent suspension lasts, and is free by anyone’s call when it lapsed', async () => {
-    const w = await networkHelpers.loadFixture(linked)
-    await w.components.connect(w.guardian).suspendUrgently(w.componentId, REASON)
-    await networkHelpers.time.increase(URGENT - 10)
-    await expect(w.components.enforce(w.feedId)).to.not.emit(w.components, 'FeedEnforced')
-    await expect(report(w, w.feedId, 3)).to.be.revertedWithCustomError(w.evidence.registry, 'Evidence_EqlAboveCap')
-    await networkHelpers.time.increase(10)
-    await w.components.enforceComponent(w.componentId)
-    await report(w, w.feedId, 3)
-  })
-
-  it('is enforced twice without a second effect', async () => {
+  it('stays stopped through a link, a dismissal and a new certificate', async () => {
     const w = await networkHelpers.loadFixture(linked)
     await suspend(w, w.componentId)
-    for (const call of [
-      () => w.components.enforce(w.feedId),
-      () => w.components.enforceComponent(w.componentId),
-      () => w.components.linkFeed(w.specification),
-    ]) {
-      await expect(call()).to.not.emit(w.evidence.registry, 'FeedCapped')
-      expect(await w.evidence.registry.capOf(w.feedId)).to.equal(1n)
+    await w.components.connect(w.ruler).stopFeeds([w.feedId], REASON)
+    await w.components.connect(w.stranger).linkFeed(w.specification)
+    await w.components.connect(w.supervisor).dismiss(w.componentId, REASON)
+    await certify(w, w.componentId, { eql: 4 })
+    expect([await w.components.isStopped(w.feedId), await w.evidence.registry.capOf(w.feedId)]).to.deep.equal([
+      true,
+      1n,
+    ])
+  })
+
+  it('is skipped if it needs no change, so that two decisions about it both succeed', async () => {
+    const w = await networkHelpers.loadFixture(linked)
+    const other = await publishFeed(w, { params: { n: 'other' } })
+    const as = w.components.connect(w.ruler)
+    await expect(as.resumeFeeds([w.feedId], REASON)).to.not.emit(as, 'FeedResumed')
+    await as.stopFeeds([w.feedId, w.feedId], REASON)
+    await expect(as.stopFeeds([w.feedId], REASON)).to.not.emit(as, 'FeedStopped')
+    await as.stopFeeds([w.feedId, other.feedId], REASON)
+    expect(await as.isStopped(other.feedId)).to.equal(true)
+  })
+
+  it('is stopped and resumed only with the role, a reason, and the ID of a published feed', async () => {
+    const w = await networkHelpers.loadFixture(linked)
+    for (const name of ['stopFeeds', 'resumeFeeds'] as const) {
+      for (const who of [w.certifier, w.supervisor, w.guardian, w.publisher, w.maintainer, w.stranger])
+        await expect(w.components.connect(who)[name]([w.feedId], REASON))
+          .to.be.revertedWithCustomError(w.components, 'AccessManagedUnauthorized')
+          .withArgs(who.address)
+      const call = w.components.connect(w.ruler)[name]
+      await expect(call([w.feedId], ZeroHash)).to.be.revertedWithCustomError(w.components, 'Registry_NoReason')
+      await expect(call([w.feedId, hash('mistyped')], REASON)).to.be.revertedWithCustomError(
+        w.store,
+        'Terms_UnknownFeed',
+      )
     }
   })
 
@@ -137,7 +143,6 @@ describe('A feed of a model', () => {
       const feed = await publishFeed(w, { params })
       await w.components.linkFeed(feed.specification)
       expect(await w.components.modelOf(feed.feedId)).to.equal(w.componentId)
-      expect(await w.evidence.registry.capOf(feed.feedId)).to.equal(1n)
     }
     // nor by text that comes before: a quote inside a string is escaped, and then it is no key
     const datasetVersion = `x,"modelCodeHash":"${hash('sound code')}"`
@@ -202,44 +207,20 @@ describe('A feed of a model', () => {
       w.components,
       'Registry_NoHolder',
     )
-    await expect(w.components.enforce(unknown.feedId))
-      .to.be.revertedWithCustomError(w.components, 'Registry_FeedNotLinked')
-      .withArgs(unknown.feedId)
   })
 
-  it('cannot be capped upwards by linking it to a twin of its model', async () => {
+  it('cannot be linked to a twin of its suspended model', async () => {
     const w = await networkHelpers.loadFixture(linked)
     await suspend(w, w.componentId)
     const twin = await propose(w, { name: 'twin' }, Kind.model, w.stranger)
     await expect(certify(w, twin, { eql: 4 })).to.be.revertedWithCustomError(w.components, 'Registry_ContentHeld')
     await w.components.connect(w.stranger).linkFeed(w.specification)
-    await w.components.connect(w.stranger).enforceComponent(twin)
-    expect(await w.evidence.registry.capOf(w.feedId)).to.equal(1n)
     expect(await w.components.modelOf(w.feedId)).to.equal(w.componentId)
-  })
-
-  it('does not lengthen a suspension: the first sixteen are capped with it, any other by anyone', async () => {
-    const w = await networkHelpers.loadFixture(certified)
-    const feeds: string[] = []
-    for (let n = 0; n < MAX_ENFORCED + 2; n++) {
-      const { specification, feedId } = await publishFeed(w, { params: { n: `${n}` } })
-      await w.components.connect(w.stranger).linkFeed(specification)
-      feeds.push(feedId)
-    }
-    expect(await w.components.feedsOf(w.componentId)).to.deep.equal(feeds.slice(0, MAX_ENFORCED))
-    const receipt = await (await w.components.connect(w.guardian).suspendUrgently(w.componentId, REASON)).wait()
-    expect(receipt?.gasUsed).to.be.at.most(600_000n)
-    for (const [n, feedId] of feeds.entries()) {
-      const before = n < MAX_ENFORCED ? 1n : 3n
-      expect(await w.evidence.registry.capOf(feedId), `feed ${n}`).to.equal(before)
-      await w.components.connect(w.stranger).enforce(feedId)
-      expect(await w.evidence.registry.capOf(feedId)).to.equal(1n)
-    }
   })
 
   it('has its cap only from the registry: who certifies, supervises or warns cannot set one', async () => {
     const w = await networkHelpers.loadFixture(linked)
-    for (const who of [w.certifier, w.supervisor, w.guardian, w.publisher, w.stranger])
+    for (const who of [w.certifier, w.supervisor, w.guardian, w.ruler, w.publisher, w.stranger])
       await expect(w.evidence.registry.connect(who).capFeed(w.feedId, 4))
         .to.be.revertedWithCustomError(w.evidence.registry, 'AccessManagedUnauthorized')
         .withArgs(who.address)
@@ -251,7 +232,7 @@ describe('A feed of a model', () => {
     const digest = () =>
       w.evidence.registry.reportDigest(next.feedId, next.aepRoot, next.receiptsRoot, headerOf(next, 7n))
     const before = await digest()
-    await suspend(w, w.componentId)
+    await w.components.connect(w.ruler).stopFeeds([w.feedId], REASON)
     expect(await digest()).to.equal(before)
   })
 })
@@ -287,7 +268,7 @@ describe('A template', () => {
       await certify(w, componentId)
       await suspend(w, componentId)
       // suspended is not delisted
-      await expect(w.components.enforceComponent(componentId)).to.not.emit(w.components, 'TemplateEnforced')
+      expect(await w.store.isTemplateWithdrawn(FORMULA, feedId)).to.equal(false)
       await w.store.bindingOf(w.termsHash)
       await expect(w.components.connect(w.supervisor).delist(componentId, REASON))
         .to.emit(w.components, 'TemplateEnforced')
@@ -323,9 +304,8 @@ describe('A template', () => {
     await certify(w, componentId)
     await delist(w, componentId)
     const twin = await publishTemplate(w, ZeroHash, 'twin', w.stranger)
-    await expect(w.components.connect(w.stranger).enforceComponent(twin)).to.not.emit(w.components, 'TemplateEnforced')
-    expect(await w.store.isTemplateWithdrawn(FORMULA, ZeroHash)).to.equal(true)
     await expect(certify(w, twin)).to.be.revertedWithCustomError(w.components, 'Registry_ContentHeld')
+    expect(await w.store.isTemplateWithdrawn(FORMULA, ZeroHash)).to.equal(true)
   })
 
   it('is delisted and enforced on its terms in one transaction, so that nobody binds in between', async () => {
@@ -343,14 +323,11 @@ describe('A template', () => {
     expect(await w.store.isWithdrawn(w.termsHash)).to.equal(true)
   })
 
-  it('of another kind than these two enforces nothing', async () => {
+  it('is the only kind whose delisting withdraws anything', async () => {
     const w = await networkHelpers.loadFixture(deploy)
     const componentId = await propose(w, {}, Kind.pack)
     await certify(w, componentId)
-    await delist(w, componentId)
-    await w.components.enforceComponent(componentId)
+    await expect(delist(w, componentId)).to.not.emit(w.components, 'TemplateEnforced')
     expect(await w.components.statusOf(componentId)).to.equal(Status.delisted)
-    expect(await w.components.feedsOf(componentId)).to.deep.equal([])
-    await networkHelpers.time.increase(ANSWER)
   })
 })

@@ -71,10 +71,12 @@ export interface World {
   certifier: HardhatEthersSigner
   supervisor: HardhatEthersSigner
   guardian: HardhatEthersSigner
+  /** It may stop and resume feeds. */
+  ruler: HardhatEthersSigner
   stranger: HardhatEthersSigner
 }
 
-const ROLE = { capping: 31n, templates: 32n, certifying: 33n, supervision: 34n, alarm: 35n } as const
+const ROLE = { capping: 31n, templates: 32n, certifying: 33n, supervision: 34n, alarm: 35n, ruling: 36n } as const
 
 /** The registry beside the real evidence registry and the real terms store. */
 export const deploy = async (): Promise<World> => deployBeside(await deployEvidence(4))
@@ -84,13 +86,13 @@ export async function deployBeside(evidence: EvidenceWorld, known?: TermsStore):
   const { authority, registry } = evidence
   const signers = await ethers.getSigners()
   const [admin, stranger] = signers
-  const [publisher, maintainer, certifier, supervisor, guardian] = signers.slice(10)
-  if (!admin || !stranger || !publisher || !maintainer || !certifier || !supervisor || !guardian)
+  const [publisher, maintainer, certifier, supervisor, guardian, ruler] = signers.slice(10)
+  if (!admin || !stranger || !publisher || !maintainer || !certifier || !supervisor || !guardian || !ruler)
     throw new Error('too few accounts')
   const store = known ?? (await ethers.deployContract('TermsStore', [authority]))
   const components = await ethers.deployContract('ComponentRegistry', [authority, registry, store])
   const supervising = ['openCase', 'suspend', 'confirm', 'dismiss', 'delist'] as const
-  const selector = (name: 'certify' | 'suspendUrgently' | (typeof supervising)[number]) =>
+  const selector = (name: 'certify' | 'suspendUrgently' | 'stopFeeds' | 'resumeFeeds' | (typeof supervising)[number]) =>
     components.interface.getFunction(name as 'certify').selector
   await authority.setTargetFunctionRole(registry, [registry.interface.getFunction('capFeed').selector], ROLE.capping)
   await authority.setTargetFunctionRole(
@@ -101,13 +103,15 @@ export async function deployBeside(evidence: EvidenceWorld, known?: TermsStore):
   await authority.setTargetFunctionRole(components, [selector('certify')], ROLE.certifying)
   await authority.setTargetFunctionRole(components, supervising.map(selector), ROLE.supervision)
   await authority.setTargetFunctionRole(components, [selector('suspendUrgently')], ROLE.alarm)
+  await authority.setTargetFunctionRole(components, [selector('stopFeeds'), selector('resumeFeeds')], ROLE.ruling)
+  await authority.grantRole(ROLE.ruling, ruler.address, 0)
   await authority.grantRole(ROLE.capping, components, 0)
   await authority.grantRole(ROLE.templates, components, 0)
   await authority.grantRole(ROLE.certifying, certifier.address, 0)
   await authority.grantRole(ROLE.supervision, supervisor.address, 0)
   await authority.grantRole(ROLE.alarm, guardian.address, 0)
   await store.publishFormula(FORMULA_HEADER, FORMULA_WORDS)
-  return { evidence, store, components, admin, publisher, maintainer, certifier, supervisor, guardian, stranger }
+  return { evidence, store, components, admin, publisher, maintainer, certifier, supervisor, guardian, ruler, stranger }
 }
 
 export interface Release {

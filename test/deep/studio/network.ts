@@ -102,7 +102,7 @@ export async function startStudioNetwork(rainCsv: string, districtsCsv: string, 
   writeFileSync(at('www/north.csv'), lakeTable(new Date().toISOString().slice(0, 10)))
   writeFileSync(at('www/lakes.zip'), toZip(lakeFiles(pack => Object.assign(pack, { authorPercent: 3 }), www.url)))
   await run(`pack publish www/lakes.zip --uri ${www.url}/lakes.zip --yes`, 'author')
-  await run('registry certify lakes --cl 2 --eql 1 --expires 2027-12-31 --reason reviewed --yes')
+  await run('registry certify lakes --cl 1 --eql 1 --expires 2027-12-31 --reason reviewed --yes')
   for (const dir of OPERATORS) {
     await run(`operator peers ${files} --config ${dir}/relayer.json`)
     await run(`pack add lakes@1.0.0 --config ${dir}/relayer.json --allow-host ${new URL(www.url).host}`)

@@ -83,7 +83,9 @@ describe('an upgrade of the fifth release’s programme', function () {
     expect(left.changes).to.deep.equal([])
     expect(left.warnings.join('\n'))
       .to.match(/not today's: EvidenceRegistry \(fifth release\).*RoundFactory.*PayoutRuns \(missing\)/)
-      .and.to.match(/stay through an upgrade.*: CompetenceCredentials \(fifth release\)$/m)
+      .and.to.match(
+        /stay through an upgrade.*: ComponentRegistry \(ninth release\), CompetenceCredentials \(fifth release\)$/m,
+      )
       .and.to.match(/8 arbiters keep their credentials.*: 4000 nxUSD of their own/)
       .and.to.include('pools and facilities have no brake')
     // The flood cover ends last. A notice takes 180 days, and the liability 60.

@@ -1,4 +1,4 @@
-import { globSync } from 'node:fs'
+import { existsSync, globSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { Interface, type InterfaceAbi } from 'ethers'
@@ -17,5 +17,12 @@ export async function abisOf(root: string): Promise<Facts> {
         return lines.map(line => [`${path.basename(file, '.ts')}: ${line}`, { is: 'in its ABI' }] as const)
       }),
   )
-  return Object.fromEntries(found.flat())
+  // Networks keep their component registry, so the product has what only earlier ones answer.
+  const capping = fileOf(importerIn(root), '@nexus/chain/capping-registry')
+  const earlier: InterfaceAbi =
+    capping && existsSync(capping) ? (await import(pathToFileURL(capping).href)).cappingRegistryAbi : []
+  const kept = new Interface(earlier)
+    .format()
+    .map(line => [`ComponentRegistry: ${line}`, { is: 'in its ABI' }] as const)
+  return Object.fromEntries([...found.flat(), ...kept])
 }

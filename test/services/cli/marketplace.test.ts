@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { encodeOpening } from '@nexus/cover/onchain/pools/pool-terms'
 import { coverIdOf, coverPoolsOf, readOpening, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import { createSuspensionCheck } from '@nexus/evidence/marketplace/suspension'
+import { createSuspensionCheck } from '@nexus/evidence/recall/suspension'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { getCover } from '@nexus/lib/actions/get-cover'
 import { getPackTemplates } from '@nexus/lib/actions/get-pack-templates'
@@ -55,7 +55,7 @@ describe('the marketplace (long)', function () {
     send(coverPoolsOf(world.manifest), 'buy', BigInt(cover(offer)), USD, seller.address)
   const describeCover = (coverId: Hex) => getCover(world.rpc.client, { manifest: world.manifest, coverId })
   const certify = (name: string) =>
-    run(`registry certify ${name} --cl 2 --eql 1 --expires 2027-12-31 --reason ok`, governor)
+    run(`registry certify ${name} --cl 1 --eql 1 --expires 2027-12-31 --reason ok`, governor)
   function publish(name: string, edit: Edit, who: Account = author) {
     writeFileSync(world.file(`www/${name}`), toZip(lakeFiles(edit, web.url)))
     return run(`pack publish www/${name} --uri ${web.url}/${name}`, who)

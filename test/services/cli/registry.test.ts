@@ -3,6 +3,7 @@ import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { symlink, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { readReasons } from '@nexus/actions/reasons'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
@@ -15,6 +16,7 @@ import { AbiCoder, id, keccak256 } from 'ethers'
 import { type Abi, bytesToHex } from 'viem'
 import { findComponentDuties } from '../../../services/governance/src/registry/duties.ts'
 import { dutiesIn } from '../../support/duties.ts'
+import { useReleasedRegistry } from '../../support/released-registry.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { governor, sponsor: publisher, underwriter, keeper: stranger } = accounts
@@ -37,11 +39,12 @@ const MODEL = 'quake-max-magnitude'
 const codeHash = (version: string) =>
   models.find((model: { id: string; version: string }) => model.id === MODEL && model.version === version).codeHash
 
-describe('nexus registry (long)', () => {
+describe('nexus registry, with the registry that networks before 0.6.0 keep (long)', () => {
   let world: RecordsWorld
   let feedId: string
   before(async () => {
     world = await startRecords({ frozen: true })
+    await useReleasedRegistry(world.rpc.client.request, world.manifest)
     await writeFile(world.file('sbom.json'), '{"bomFormat":"CycloneDX"}')
   })
   after(() => world?.stop())
@@ -97,7 +100,8 @@ describe('nexus registry (long)', () => {
   it('certifies by the role alone, or prints the call for the seats', async () => {
     const expires = await inDays(365)
     const certify = ['registry', 'certify', MODEL, '--cl', '2', '--eql', '3', '--expires', expires, ...why('reviewed')]
-    expect(await world.refused(publisher, ...certify)).to.equal('AccessManagedUnauthorized')
+    expect(await bad(...certify.slice(1))).to.equal('no-report')
+    expect(await world.refused(publisher, ...certify, '--publish-reason')).to.equal('AccessManagedUnauthorized')
     const printed = await world.nexus(stranger, ...certify, ...world.on, '--as-calls')
     expect(printed.status, printed.stderr).to.equal(0)
     expect(printed.json()).to.deep.equal([
@@ -108,7 +112,9 @@ describe('nexus registry (long)', () => {
     ])
     expect(printed.stderr).to.include(`CERTIFYING, held by ${governor.address}`).and.to.include('ratification')
     expect((await show(MODEL)).status).to.equal('proposed')
-    await world.act(governor, ...certify)
+    await world.act(governor, ...certify, '--publish-reason')
+    const network = { client: world.rpc.client, manifest: world.manifest }
+    expect([...(await readReasons(network, [id('reviewed')])).values()]).to.deep.equal(['reviewed'])
     expect(await show(`${MODEL}@1.2.0`)).to.deep.include({
       ...{ status: 'certified', conformanceLevel: 2, eql: 3, mostEql: 3, expiresAt: expires },
       ...{ certifier: governor.address, holdsContent: true },
@@ -172,7 +178,7 @@ describe('nexus registry (long)', () => {
     expect(await world.refused(governor, ...alarm)).to.equal('Registry_UrgentTooSoon')
   })
 
-  it('hears the publisher before it suspends, and delists with what has to follow at once', async () => {
+  it('hears the publisher before it suspends, and before it delists', async () => {
     await world.clock.moveBy(40 * DAY) // what was open has lapsed
     const on = (name: string, ...more: string[]) => ['registry', name, MODEL, ...why('again'), ...more]
     await world.act(governor, ...on('open-case'))
@@ -180,20 +186,13 @@ describe('nexus registry (long)', () => {
     // the seats may decide today what can be executed in two weeks
     const early = await world.nexus(stranger, ...on('suspend'), ...world.on, '--as-calls')
     expect([early.status, early.error().details.reason]).to.deep.equal([3, 'Registry_AnswerPending'])
-    const later = await world.nexus(
-      stranger,
-      ...on('suspend', '--enforce', feedId),
-      ...world.on,
-      '--as-calls',
-      '--later',
-    )
+    const later = await world.nexus(stranger, ...on('suspend'), ...world.on, '--as-calls', '--later')
     expect(later.json()).to.deep.equal([
       { contract: 'ComponentRegistry', function: 'suspend', args: [modelId, id('again')] },
-      { contract: 'ComponentRegistry', function: 'enforce', args: [feedId] },
     ])
     await world.clock.moveBy(14 * DAY)
     await world.act(governor, ...on('suspend'))
-    await world.act(governor, ...on('delist', '--enforce', feedId))
+    await world.act(governor, ...on('delist'))
     expect(await show(MODEL)).to.deep.include({ status: 'delisted', feeds: [{ feedId, cap: 1, inLine: true }] })
   })
 
@@ -233,6 +232,8 @@ describe('nexus registry (long)', () => {
     await world.act(publisher, 'registry', 'name-maintainer', 'watcher', '--maintainer', stranger.address)
     expect((await show('watcher')).maintainer).to.equal(stranger.address)
     await world.act(publisher, 'registry', 'withdraw', 'watcher')
+    const certificate = ['--cl', '1', '--eql', '1', '--expires', await inDays(30), ...why('late')]
+    expect(await bad('certify', 'watcher', ...certificate)).to.equal('withdrawn')
     const all = (await world.look('registry', 'list')).json()
     expect(all.map((one: { name: string; status: string }) => `${one.name} ${one.status}`)).to.deep.equal([
       ...['seismic proposed', `${MODEL} delisted`, 'ramp proposed', 'watcher withdrawn'],
@@ -283,6 +284,7 @@ describe('nexus registry (long)', () => {
     )
     expect(await bad('enforce', '0x12')).to.equal('bad-hash')
     expect(await bad('withdraw', 'nobody')).to.equal('no-such-component')
+    expect(await bad('stop-feeds', '--feeds', feedId, ...why('x'))).to.equal('not-supported')
     expect(await bad('link-feed')).to.equal('usage')
     await writeFile(world.file('feed.json'), '{"model":"x"}')
     expect(await bad('link-feed', '--spec', world.file('feed.json'))).to.equal('bad-feed')

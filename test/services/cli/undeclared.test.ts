@@ -70,6 +70,8 @@ const UNDECLARED: Record<string, string[]> = {
     'plan fund',
     'complaint cite',
   ],
+  'An admin sends it, or prints it for the seats. Their proposal is a declared action, and finds its feeds with the same function.':
+    under('registry', 'stop-feeds', 'resume-feeds'),
   'Its page makes the same call, and the SDK has no such function.': ['pool end', 'credential revoke'],
   'It does by hand what the keeper does by itself. No page or function of the SDK has this step.': [
     ...under('complaint', 'award', 'miss', 'forward'),

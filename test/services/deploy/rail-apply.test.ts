@@ -83,6 +83,7 @@ describe("a rail's file, applied (long)", () => {
       [{ year: undefined }, 'year is missing'],
       [{ name: 'River\tTown' }, 'control character'],
       [{ version: 2 }, 'write "version": 5'],
+      [{ leastLevel: 4 }, 'has no certificate of CL4'],
       [{ pools: { flod: money } }, 'pools.flod names no cover'],
       [{ pools: {} }, 'pools.flood.subsidy is missing'],
       [{ pools: { flood: { ...money, capital: '6,000 nxUSD' } } }, 'pools.flood.capital'],
@@ -141,6 +142,7 @@ describe("a rail's file, applied (long)", () => {
       [1, '2018-12-20T00:00:00Z'],
     ])
     expect(JSON.parse(await readFile(world.file('rail.json'), 'utf8')).packs[0].hash).to.match(/^0x\w{64}$/)
+    expect(left.waits.join()).to.match(/certify \S+ at CL1/)
     const opened = await clerk.apply(admin)
     expect(opened.left.rail).to.equal(1)
     expect(existsSync(world.file('residents.secret'))).to.equal(false)

@@ -32,6 +32,7 @@ import {
 } from 'viem'
 import { hardhat } from 'viem/chains'
 import { networkModule } from '../../support/frozen/modules.ts'
+import { withReleasedRegistry } from '../../support/released-registry.ts'
 import { account, chainId, deploySuite, openWorld, transportTo } from './world.ts'
 
 /** The account that deployed the three networks, with the release of format version 8. That release wrote their manifests. */
@@ -78,7 +79,10 @@ describe('a stored network', () => {
         const { genesis, deployedAtBlock, funding } = manifest
         const attestations = funding?.attestations ?? expect.fail('the manifest has no EAS')
         const written = read()
-        const settings = settingsOf(written, DEPLOYER, null, manifest.rails?.factory)
+        const settings = settingsOf(written, DEPLOYER, null, {
+          railFactory: manifest.rails?.factory,
+          components: manifest.registries?.component,
+        })
         const today = createManifest(settings, attestations, { chainId, genesis, deployedAtBlock })
         const planned = written.version === 1 ? withFrozenContracts({ written, settings, manifest: today }) : today
         const { checkpoint: _, publicStores: __, ...addresses } = manifest
@@ -92,11 +96,13 @@ describe('a network that a release deployed with the frozen contracts (long)', (
   const { salt } = settingsOf(parameters, DEPLOYER, null)
   const released = withAttestations(planReleased(), bundledAttestations())
 
-  /** Puts that release's governor and rail factory in the place of today's. The file has the data that it deployed them with. */
+  /** Puts that release's governor, rail factory and component registry in the place of today's. The file has the data that it deployed them with. */
   function planReleased(): Plan {
     const data = JSON.parse(`${brotliDecompressSync(readFileSync(stored('testnet', 'rail-contracts.json.br')))}`)
     const planWith = (kept?: Map<string, Address>) =>
       planOf(networkModule, resolveParameters(parameters, DEPLOYER, null).parameters, salt, kept)
+    const today = planWith().contracts.find(({ name }) => name === 'ComponentRegistry') ?? expect.fail()
+    data.ComponentRegistry = withReleasedRegistry(today.data)
     const addressOf = (name: string) =>
       getContractAddress({ opcode: 'CREATE2', from: SINGLETON_FACTORY, salt, bytecode: slice(data[name], 32) })
     const kept = new Map(Object.keys(data).map(name => [name, addressOf(name)]))

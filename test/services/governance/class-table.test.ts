@@ -59,7 +59,7 @@ describe('the class table', () => {
       ...['EvidenceRegistry.dispute', 'ComponentRegistry.openCase', 'ComponentRegistry.suspendUrgently'],
       ...['RiskPool.removeUnderwriter', 'SeasonPool.removeUnderwriter', 'IdleCapital.takeBack'],
       ...['RailBook.withdrawConsent', 'RoundFactory.holdPayouts', 'NipRegistry.grantEditor', 'NipRegistry.endEditor'],
-      ...['TermsStore.enforceTerms', 'ComponentRegistry.enforce'], // open to everyone
+      'TermsStore.enforceTerms', // open to everyone
     ])
   })
 
@@ -80,17 +80,17 @@ describe('the class table', () => {
     }
     const pause = call('EvidenceRegistry', 'pause', [3600])
     const suspend = call('ComponentRegistry', 'suspend', [zeroHash, zeroHash])
-    const enforce = call('ComponentRegistry', 'enforce', [zeroHash])
+    const openCase = call('ComponentRegistry', 'openCase', [zeroHash, zeroHash])
     const terms = call('TermsStore', 'enforceTerms', [zeroHash])
     const amend = call('CharterRegistry', 'amend', [zeroHash, 0, [], zeroHash])
     const grant = call('AccessManager', 'grantRole', [4n, manifest.registry, 0])
     const of = (...calls: { to: Hex; value: bigint; data: Hex }[]) => classByTable(calls, contracts)
-    expect([of(pause), of(enforce), of(suspend), of(amend), of(grant)]).to.deep.equal([
+    expect([of(pause), of(openCase), of(suspend), of(amend), of(grant)]).to.deep.equal([
       ...['emergency', 'ordinary', 'ratification', 'ratification', 'constitutional'],
     ])
     // what everybody may do lifts nothing
-    expect(of(suspend, enforce, terms)).to.equal('ratification')
-    expect(of(pause, enforce)).to.equal('ordinary')
+    expect(of(suspend, openCase, terms)).to.equal('ratification')
+    expect(of(pause, openCase)).to.equal('ordinary')
     expect(of(pause, grant)).to.equal('constitutional')
     // moving money takes four seats, and two can veto it
     expect(of({ ...pause, value: 1n })).to.equal('ratification')

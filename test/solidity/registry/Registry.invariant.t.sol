@@ -55,7 +55,7 @@ contract RegistryHandler is CommonBase, StdUtils {
     Book[] private _books;
     mapping(bool template => mapping(uint256 content => uint256 bookPlusOne)) public holderOf;
     mapping(uint256 feed => uint256 bookPlusOne) public linkOf;
-    mapping(uint256 feed => uint256) private _caps; // 0: never set
+    mapping(uint256 feed => bool) public isStopped;
     mapping(uint256 publisher => mapping(bool template => uint256)) private _lastVersion;
 
     constructor() {
@@ -129,13 +129,12 @@ contract RegistryHandler is CommonBase, StdUtils {
         duration = _bound(duration, 0, 800 days);
         uint8 eql = uint8(_bound(seed >> 8, 0, 5));
         uint256 holder = holderOf[b.template][b.content];
-        bool may = b.stored != Stored.Withdrawn && !isLive(b) && eql >= 1 && eql <= 4;
+        bool may = !isLive(b) && eql >= 1 && eql <= 4;
         may = may && duration >= 1 days && duration <= 730 days && (holder == 0 || _idAt(holder) == _raw(b.id));
         try components.certify(b.id, 1, eql, uint40(block.timestamp + duration), "why") {
             if (!may) broken = "certified out of turn";
             (b.stored, b.eql, b.expiresAt) = (Stored.Certified, eql, block.timestamp + duration);
             holderOf[b.template][b.content] = _indexOf(b.id) + 1;
-            _enforced(b);
         } catch {
             if (may) broken = "certificate blocked";
         }
@@ -175,7 +174,6 @@ contract RegistryHandler is CommonBase, StdUtils {
         try components.suspend(b.id, "why") {
             if (!may) broken = "suspended unheard or out of turn";
             (b.suspendedUntil, b.urgent) = (block.timestamp + 90 days, false);
-            _enforced(b);
         } catch {
             if (may) broken = "suspension blocked";
         }
@@ -190,7 +188,6 @@ contract RegistryHandler is CommonBase, StdUtils {
             if (!isLive(b)) _opened(b);
             (b.suspendedUntil, b.urgent) = (block.timestamp + 7 days, true);
             b.nextUrgentAt = block.timestamp + 37 days;
-            _enforced(b);
         } catch {
             if (may) broken = "urgent suspension blocked";
         }
@@ -203,7 +200,6 @@ contract RegistryHandler is CommonBase, StdUtils {
         try components.confirm(b.id, "why") {
             if (!may) broken = "confirmed out of turn";
             (b.suspendedUntil, b.urgent) = (block.timestamp + 90 days, false);
-            _enforced(b);
         } catch {
             if (may) broken = "confirmation blocked";
         }
@@ -216,7 +212,6 @@ contract RegistryHandler is CommonBase, StdUtils {
         try components.dismiss(b.id, "why") {
             if (!may) broken = "dismissed out of turn";
             (b.accused, b.suspendedUntil) = (false, 0);
-            _enforced(b);
         } catch {
             if (may) broken = "dismissal blocked";
         }
@@ -230,7 +225,6 @@ contract RegistryHandler is CommonBase, StdUtils {
             if (!may) broken = "delisted unheard or out of turn";
             b.heard = _heard(b);
             (b.stored, b.accused, b.suspendedUntil) = (Stored.Delisted, false, 0);
-            _enforced(b);
         } catch {
             if (may) broken = "delisting blocked";
         }
@@ -243,27 +237,22 @@ contract RegistryHandler is CommonBase, StdUtils {
         try components.linkFeed(specification(feed)) returns (FeedId, ComponentId id) {
             if (holder == 0 || _idAt(holder) != _raw(id)) broken = "linked to another model";
             linkOf[feed] = holder;
-            _caps[feed] = mostEqlOf(_books[holder - 1]);
         } catch {
             if (holder != 0) broken = "link blocked";
         }
     }
 
-    function enforce(uint256 seed) external act("enforce") {
-        uint256 feed = seed % FEEDS;
-        vm.prank(person(9));
-        try components.enforce(feedId(feed)) returns (uint8 mostEql) {
-            if (linkOf[feed] == 0) broken = "enforced without a link";
-            else if (mostEql != mostEqlOf(_books[linkOf[feed] - 1])) broken = "enforced another level";
-            _caps[feed] = mostEql;
-        } catch {
-            if (linkOf[feed] != 0) broken = "enforcement blocked";
-        }
-        if (_books.length == 0) return;
-        Book storage b = _some(seed >> 8);
-        vm.prank(person(9));
-        components.enforceComponent(b.id);
-        _enforced(b);
+    function stop(uint256 seed) external act("stop") {
+        FeedId[] memory feedIds = new FeedId[](2);
+        (uint256 one, uint256 other) = (seed % FEEDS, (seed >> 8) % FEEDS);
+        (feedIds[0], feedIds[1]) = (feedId(one), feedId(other));
+        bool stopping = (seed >> 16) % 2 == 0;
+        bool may = (seed >> 24) % 4 != 0;
+        bytes4 selector = stopping ? components.stopFeeds.selector : components.resumeFeeds.selector;
+        if (!may) vm.prank(person(9));
+        (bool ok, ) = address(components).call(abi.encodeWithSelector(selector, feedIds, bytes32("why")));
+        if (ok != may) broken = may ? "stop blocked" : "stopped by a stranger";
+        if (ok) (isStopped[one], isStopped[other]) = (stopping, stopping);
     }
 
     // —— the books ——————————————————————————————————————————————————————————————————————————————————————————
@@ -276,20 +265,12 @@ contract RegistryHandler is CommonBase, StdUtils {
         return _books[index];
     }
 
-    function capOf(uint256 feed) external view returns (uint256) {
-        return _caps[feed] == 0 ? 4 : _caps[feed];
-    }
-
     function isSuspended(Book memory b) public view returns (bool) {
         return b.stored == Stored.Certified && b.accused && block.timestamp < b.suspendedUntil;
     }
 
     function isCertified(Book memory b) public view returns (bool) {
         return b.stored == Stored.Certified && !isSuspended(b) && block.timestamp < b.expiresAt;
-    }
-
-    function mostEqlOf(Book memory b) public view returns (uint256) {
-        return isCertified(b) ? b.eql : 1;
     }
 
     /// @dev Accused and neither dismissed nor delisted: while suspended, and before an ordinary suspension 44 days long.
@@ -341,14 +322,6 @@ contract RegistryHandler is CommonBase, StdUtils {
         (b.suspendedUntil, b.urgent) = (0, false);
     }
 
-    /// @dev Every feed that is linked to it follows.
-    function _enforced(Book storage b) private {
-        for (uint256 feed = 0; feed < FEEDS; ++feed) {
-            if (linkOf[feed] == 0 || _idAt(linkOf[feed]) != _raw(b.id)) continue;
-            _caps[feed] = mostEqlOf(b);
-        }
-    }
-
     /// @dev Mostly one of the first: they hold what can be held.
     function _some(uint256 seed) private view returns (Book storage) {
         uint256 count = _books.length;
@@ -398,7 +371,7 @@ contract RegistryInvariantTest is Test {
         actions[9] = _handler.dismiss.selector;
         actions[10] = _handler.delist.selector;
         actions[11] = _handler.link.selector;
-        actions[12] = _handler.enforce.selector;
+        actions[12] = _handler.stop.selector;
         targetSelector(FuzzSelector(address(_handler), actions));
     }
 
@@ -407,8 +380,9 @@ contract RegistryInvariantTest is Test {
         check_REG_3_aContentHasOneHolderForEver();
         check_REG_4_nothingIsDelistedUnheard();
         check_REG_5_everySuspensionEndsByItself();
-        check_REG_6_aFeedFollowsTheModelWhoseCodeItNames();
+        check_REG_6_aFeedIsLinkedToTheModelWhoseCodeItNames();
         check_REG_7_aTemplateIsWithdrawnWhileItsHolderIsDelisted();
+        check_REG_8_onlyAStopCapsAFeed();
     }
 
     /// @dev INV-REG-1, with INV-REG-2 (an old version is never a new one) in the handler.
@@ -464,10 +438,9 @@ contract RegistryInvariantTest is Test {
     }
 
     /// @dev INV-REG-6
-    function check_REG_6_aFeedFollowsTheModelWhoseCodeItNames() internal view {
+    function check_REG_6_aFeedIsLinkedToTheModelWhoseCodeItNames() internal view {
         for (uint256 feed = 0; feed < _handler.FEEDS(); ++feed) {
             FeedId feedId = _handler.feedId(feed);
-            assertEq(_handler.evidence().capOf(feedId), _handler.capOf(feed), "cap");
             ComponentId model = _components.modelOf(feedId);
             if (_handler.linkOf(feed) == 0) {
                 assertEq(ComponentId.unwrap(model), 0);
@@ -488,10 +461,19 @@ contract RegistryInvariantTest is Test {
         }
     }
 
+    /// @dev INV-REG-8
+    function check_REG_8_onlyAStopCapsAFeed() internal view {
+        for (uint256 feed = 0; feed < _handler.FEEDS(); ++feed) {
+            FeedId feedId = _handler.feedId(feed);
+            assertEq(_components.isStopped(feedId), _handler.isStopped(feed), "stop");
+            assertEq(_handler.evidence().capOf(feedId), _handler.isStopped(feed) ? 1 : 4, "cap");
+        }
+    }
+
     /// @dev Invariants that nothing ever happens under would hold as well.
     function test_theHandlerGetsEverywhere() public {
         uint256[7] memory statuses;
-        uint256 lifted;
+        uint256 stopped;
         for (uint256 i = 0; i < 1200; ++i) {
             uint256 seed = uint256(keccak256(abi.encode(i)));
             uint256 action = seed % 32;
@@ -507,16 +489,16 @@ contract RegistryInvariantTest is Test {
             else if (action < 25) _handler.dismiss(seed >> 5);
             else if (action < 27) _handler.delist(seed >> 5);
             else if (action < 29) _handler.link(seed >> 5);
-            else _handler.enforce(seed >> 5);
+            else _handler.stop(seed >> 5);
             if (i % 100 != 0) continue;
             for (uint256 j = 0; j < _handler.bookCount(); ++j) {
                 (, uint8 status, ) = _components.standingOf(ComponentId.unwrap(_handler.bookAt(j).id));
                 ++statuses[status];
             }
-            for (uint256 feed = 0; feed < _handler.FEEDS(); ++feed) if (_handler.capOf(feed) < 4) ++lifted;
+            for (uint256 feed = 0; feed < _handler.FEEDS(); ++feed) if (_handler.isStopped(feed)) ++stopped;
         }
         invariant_all();
         for (uint256 status = 1; status < 7; ++status) assertGt(statuses[status], 0, "a status never seen");
-        assertGt(lifted, 5, "caps");
+        assertGt(stopped, 5, "stops");
     }
 }

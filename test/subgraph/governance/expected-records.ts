@@ -46,9 +46,14 @@ export async function expectedRecords(client: PublicClient, manifest: Manifest):
         expiresAt: orNull(c.expiresAt),
         suspendedUntil: orNull(suspendedUntil),
         lastCase: openedAt === 0 ? null : { openedAt: text(openedAt) },
-        feeds: (await client.readContract({ ...registry, functionName: 'feedsOf', args: [id] })).map(feed => ({
-          id: feed,
-        })),
+        feeds: (
+          await client.getContractEvents({
+            ...registry,
+            eventName: 'FeedLinked',
+            args: { componentId: id },
+            fromBlock: 0n,
+          })
+        ).map(({ args }) => ({ id: args.feedId })),
         ...{ proposedAt: await timeOf({ blockNumber }), proposedTx: transactionHash },
       }
     }),

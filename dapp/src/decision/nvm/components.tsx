@@ -1,10 +1,14 @@
+import { isRecalled } from '@nexus/evidence/recall/code'
 import { NIP_PREFIX } from '@nexus/governance/nips/read'
 import {
   answerCase,
   caseStepNames,
   decideCase,
   enforceStanding,
+  protectCovers,
   renewCertificate,
+  resumeEvidence,
+  stopEvidence,
 } from '@nexus/governance/registry/actions'
 import { describeCase } from '@nexus/governance/registry/case'
 import {
@@ -13,6 +17,7 @@ import {
   listComponents,
   viewComponent,
 } from '@nexus/governance/registry/component'
+import { feedIdsOf, findProtection } from '@nexus/governance/registry/exposure'
 import { readComponentHistory } from '@nexus/governance/registry/history'
 import { printable } from '@nexus/kit/printable'
 import { connect } from '@nexus/lib/connect'
@@ -29,6 +34,7 @@ import { Facts, Links } from '../../ui/lists.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { AccountValue } from '../../wallet/facts.tsx'
 import * as formats from '../../words/formats.ts'
+import { ExposureOf, useExposure } from './exposure.tsx'
 import { useNvmWords } from './words.ts'
 
 const TONES: Partial<Record<ComponentStatus, Tone>> = { certified: 'good', suspended: 'bad', delisted: 'bad' }
@@ -67,7 +73,7 @@ async function readComponent({ base, manifest }: Suite, id: string) {
     chain.client.getBlock(),
   ])
   const live = view.case && describeCase(view.case, Number(timestamp))
-  return { view, live, history: await readComponentHistory(chain, view) }
+  return { view, live, now: Number(timestamp), history: await readComponentHistory(chain, view) }
 }
 
 function ComponentView({ id }: { id: string }) {
@@ -76,11 +82,16 @@ function ComponentView({ id }: { id: string }) {
   const sayMessage = useSay()
   const hasNvm = useSuite().manifest.governance !== undefined
   const { data, again, pending } = useLive(`component ${id}`, suite => readComponent(suite, id))
+  const { data: exposure } = useExposure(id)
   if (!data) return pending
-  const { view, live, history } = data
+  const { view, live, now, history } = data
   const { status, expiresAt } = view
   const about = { given: { component: view.componentId }, changed: again }
   const steps = hasNvm && live ? live.steps : []
+  const stopped = exposure?.stoppedFeedIds.length ?? 0
+  // Stopping the evidence is a second choice, after a recall.
+  const mayStop = exposure?.canStop && isRecalled(status) && stopped < feedIdsOf(exposure).length
+  const isExposed = exposure !== undefined && !live && findProtection(exposure.covers, view, now) !== null
   return (
     <Split aside={<History entries={history} />}>
       <Card title={<bdi>{`${printable(view.name)} ${view.version}`}</bdi>} side={<StatusBadge status={status} />}>
@@ -114,9 +125,17 @@ function ComponentView({ id }: { id: string }) {
             isOffered={hasNvm && !live && (status === 'certified' || status === 'expired')}
             {...about}
           />
+          <ActionButton action={protectCovers} only="wallets" isOffered={hasNvm && isExposed} {...about} />
+          <ActionButton action={stopEvidence} only="wallets" isOffered={hasNvm && Boolean(mayStop)} {...about} />
+          <ActionButton action={resumeEvidence} only="wallets" isOffered={hasNvm && stopped > 0} {...about} />
           <ActionButton action={enforceStanding} isOffered={view.feeds.some(({ inLine }) => !inLine)} {...about} />
         </div>
       </Card>
+      {!view.name.startsWith(NIP_PREFIX) && (
+        <Card title={say('exposure.title')}>
+          <ExposureOf id={view.componentId} />
+        </Card>
+      )}
     </Split>
   )
 }

@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { checkCertificates } from '@nexus/deploy/doctor/certificates'
 import { checkContacts, findNodeContacts } from '@nexus/deploy/doctor/contacts'
 import { examineNetwork, notChecked } from '@nexus/deploy/doctor/examine'
 import { checkReaders } from '@nexus/deploy/doctor/readers'
@@ -19,6 +20,9 @@ async function examineContacts(network: CommandNetwork, { contacts: file, manife
 
 const examineReaders = (network: CommandNetwork): Promise<Finding[]> =>
   withChainErrors(() => checkReaders(network)).catch(error => [notChecked('readers', error)])
+
+const examineCertificates = (network: CommandNetwork): Promise<Finding[]> =>
+  withChainErrors(() => checkCertificates(network)).catch(error => [notChecked('certificates', error)])
 
 /** The network file lies beside its manifest. */
 async function examineProtections({ manifest }: Options): Promise<Finding[]> {
@@ -44,6 +48,7 @@ export const openAndExamine = (options: Options): Promise<Finding[]> =>
       const found = await Promise.all([
         examineNetwork(network),
         examineReaders(network),
+        examineCertificates(network),
         examineFeedContracts(network, options),
         examineMirrors(network, options),
         examineContacts(network, options),

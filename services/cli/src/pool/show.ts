@@ -5,9 +5,11 @@ import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { readLackingCapital } from '@nexus/cover/onchain/shared-limits/capital'
 import { describeMembers } from '@nexus/cover/onchain/shared-limits/members'
 import { listGroups } from '@nexus/cover/onchain/shared-limits/read'
+import { readFeedStanding } from '@nexus/cover/recall/standing'
 import { checkSigners } from '@nexus/cover/sale/check-signers'
 import { readEndorsers } from '@nexus/governance/rail/dealings'
 import { printable } from '@nexus/kit/printable'
+import type { GetCoverReturnType } from '@nexus/lib/actions/get-cover'
 import { getCover } from '@nexus/lib/actions/get-cover'
 import { getCovers } from '@nexus/lib/actions/get-covers'
 import { getFacilities } from '@nexus/lib/actions/get-facilities'
@@ -17,6 +19,7 @@ import { getPools } from '@nexus/lib/actions/get-pools'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { showEarlierPool } from '../legacy/pool/show.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
+import type { Row } from '../shared/output.ts'
 import { showBrake } from './brake-text.ts'
 import { findFacility } from './facility.ts'
 import { facilityLine, facilityText } from './facility-text.ts'
@@ -75,6 +78,18 @@ async function withBrake(network: CommandNetwork, scope: BrakeScope, shown: Show
   return found ? { document: { ...shown.document, brake: found.brake }, text: `${found.text}\n${shown.text}` } : shown
 }
 
+/** Says what the component registry holds of a cover's model and reader. Code that was never certified stays on sale. */
+async function describeCode(network: CommandNetwork, { parts }: Pick<GetCoverReturnType, 'parts'>): Promise<Row[]> {
+  const read = parts
+    .flatMap(part => [part, ...part.fallbacks])
+    .flatMap(({ feedId, untrusted }) => (untrusted ? readFeedStanding(network, feedId, untrusted.feed) : []))
+  const texts = (await Promise.all(read)).flatMap(({ code, isStopped }) => [
+    code.map(({ role, standing }) => `${role} ${standing?.status ?? 'never certified'}`).join(', '),
+    ...(isStopped ? ['the seats have stopped its evidence'] : []),
+  ])
+  return texts.length > 0 ? [['code', [...new Set(texts)].join('; ')]] : []
+}
+
 export async function showCover(network: CommandNetwork, coverId: Hex, holder?: Address): Promise<Shown> {
   const { client, manifest } = network
   const cover = await getCover(client, { manifest, coverId, holder })
@@ -82,7 +97,8 @@ export async function showCover(network: CommandNetwork, coverId: Hex, holder?: 
   const findings = await checkSigners({ client, manifest }, 'this cover', feeds)
   const document = findings.length > 0 ? { ...cover, findings } : cover
   const group = cover.group ? [groupText(cover.group)] : []
-  const shown = { document, text: [coverText(cover), ...group, ...findingWarnings(findings)].join('\n') }
+  const code = await describeCode(network, cover)
+  const shown = { document, text: [coverText(cover, code), ...group, ...findingWarnings(findings)].join('\n') }
   return cover.group ? withLack(network, cover.pool, shown) : shown
 }
 
@@ -112,7 +128,7 @@ async function showCovers({ client, manifest }: CommandNetwork, holder: Address)
     .filter(({ members }) => members.some(({ account }) => isAddressEqual(account, holder)))
     .map(({ coverId }) => coverId)
   const texts = [
-    ...held.covers.map(coverText),
+    ...held.covers.map(one => coverText(one)),
     ...groupCoverIds.map(
       coverId => `A seller has named this account as a member of a group: nexus pool show ${coverId}`,
     ),

@@ -48,6 +48,7 @@ export const SUSPENSIONS: Readonly<Record<Suspension, string>> = {
   paused: 'deposits and sales of all pools are paused',
   'sales-ended': 'deposits and sales of all pools have ended permanently',
   'pack-suspended': RULES['pack-suspended'].summary,
+  recalled: RULES.recalled.summary,
   'author-unpaid': RULES['author-unpaid'].summary,
   'member-absent': RULES['member-absent'].summary,
   'before-notice': RULES['before-notice'].summary,

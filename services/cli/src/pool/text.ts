@@ -253,7 +253,10 @@ export function poolText(pool: GetPoolReturnType, brake: Brake | null = null): s
   return [summary, ...offerTexts, ...(own ? [own] : [])].join('\n')
 }
 
-export function coverText(cover: Omit<GetCoverReturnType, 'wording'> & Partial<GetCoverReturnType>): string {
+export function coverText(
+  cover: Omit<GetCoverReturnType, 'wording'> & Partial<GetCoverReturnType>,
+  code: readonly Row[] = [],
+): string {
   const { pool, basket, subsidy, cancellationEndsAt, disputedAssets, compensationAssets, holding } = cover
   const money = (assets: bigint) => amountText(assets, pool.asset)
   const canCancel = cancellationEndsAt !== null && pool.readAt < cancellationEndsAt
@@ -273,6 +276,7 @@ export function coverText(cover: Omit<GetCoverReturnType, 'wording'> & Partial<G
       ['  feed', part.feedId],
       ['  evidence', partReadingText(part, cover.partReadings[n] ?? null)],
     ]),
+    ...code,
     ['premium', priceText(cover)],
     subsidy && ['subsidy', subsidyText(subsidy, pool.asset)],
     ['sale', saleText(cover)],

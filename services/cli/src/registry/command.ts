@@ -1,25 +1,19 @@
 import { hashReason } from '@nexus/actions/reasons'
 import { answerCase } from '@nexus/governance/registry/actions'
 import { componentIdOf, componentKinds, findComponent } from '@nexus/governance/registry/component'
-import { publishedFeed } from '@nexus/governance/registry/feed'
 import { checkSbom } from '@nexus/governance/registry/sbom'
-import { inputError } from '@nexus/kit/errors'
-import { feedSpecBytes } from '@nexus/kit/feed'
 import type { Command } from 'commander'
-import { bytesToHex, type Hex } from 'viem'
 import { declaredCommand } from '../shared/declared.ts'
 import { build, group } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
-import { withChainErrors } from '../shared/network.ts'
 import { reasonOptions, reasonTextOf } from '../shared/reason.ts'
-import { parseHash, prepareRelease } from '../shared/release.ts'
+import { prepareRelease } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
+import { feedCommands } from './feeds.ts'
 import { component, planOnComponent, registryCall, showComponent } from './plan.ts'
 import { list, show } from './show.ts'
 import { supervising } from './supervise.ts'
-
-const FEED = '0x3be07d5c914fa268e0c7b35d18f942a6cd03e7718b5f94a2d6c0e18f7a35b94d'
 
 const propose = transaction({
   description: 'Propose a new version of a component. Anyone can do this; your account becomes its publisher.',
@@ -113,61 +107,6 @@ const nameMaintainer = transaction({
     }),
 })
 
-async function readFeedSpec(file: string): Promise<Hex> {
-  const { readFeedFile } = await import('../feed/specification.ts')
-  return bytesToHex(feedSpecBytes(await readFeedFile(file)))
-}
-
-const linkFeed = transaction({
-  description:
-    'Link a feed to the certified model that it runs, so that the level of the model limits new reports of the feed. Anyone can do this.',
-  example: `--feed ${FEED}`,
-  options: {
-    feed: optional('id', 'ID of a published feed', parseHash),
-    spec: optional('file', 'Instead of --feed: specification of the feed (JSON)'),
-  },
-  async plan({ feed, spec }, { network }) {
-    if ((feed === undefined) === (spec === undefined))
-      throw inputError('usage', 'no feed given: use either --feed ID or --spec FILE')
-    const specification = feed
-      ? await withChainErrors(() => publishedFeed(network, feed))
-      : await readFeedSpec(`${spec}`)
-    return {
-      title: 'Link a feed to its model',
-      calls: [registryCall('linkFeed', specification)],
-      effects: {},
-      rows: [],
-      result: value => {
-        const [feedId, componentId] = value as readonly [Hex, Hex] // what linkFeed returns
-        return {
-          effects: { feedId, componentId },
-          rows: [
-            ['feed', feedId],
-            ['model', componentId],
-          ],
-        }
-      },
-    }
-  },
-})
-
-const enforce = transaction({
-  description:
-    'Update the highest evidence level that a feed may report to what its model is certified for now. Anyone can do this.',
-  example: FEED,
-  args: { feed: required('feed', 'ID of a linked feed', parseHash) },
-  plan: async ({ feed: feedId }) => ({
-    title: 'Update the level limit of a feed',
-    calls: [registryCall('enforce', feedId)],
-    effects: { feedId },
-    rows: [['feed', feedId]],
-    result: mostEql => ({
-      effects: { mostEql },
-      rows: [['result', mostEql === 4 ? 'no limit' : `new reports have level ${mostEql} at most`]],
-    }),
-  }),
-})
-
 export function command(): Command {
   return build(
     'registry',
@@ -178,9 +117,8 @@ export function command(): Command {
       answer,
       withdraw,
       'name-maintainer': nameMaintainer,
-      'link-feed': linkFeed,
-      enforce,
       ...supervising,
+      ...feedCommands,
     }),
   )
 }

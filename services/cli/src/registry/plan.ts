@@ -1,8 +1,11 @@
-import { findComponent, viewComponent } from '@nexus/governance/registry/component'
+import { checkCertifiable } from '@nexus/governance/registry/certifier'
+import { findComponent, recallEffects, viewComponent } from '@nexus/governance/registry/component'
+import { readExposure } from '@nexus/governance/registry/exposure'
 import { required } from '../shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
+import { refundRows, totalRows } from './exposure.ts'
 
 export const component = required(
   'component',
@@ -29,6 +32,25 @@ interface ComponentCall {
 /** A stranger's proposal of the same name and version must not hold these up. */
 const TAKEDOWN = ['suspendUrgently', 'openCase', 'suspend', 'confirm', 'dismiss', 'delist']
 
+const RECALL = ['suspendUrgently', 'suspend', 'confirm', 'delist']
+
+async function describeRecall(
+  network: CommandNetwork,
+  found: Awaited<ReturnType<typeof findComponent>>,
+): Promise<Row[]> {
+  const exposure = await withChainErrors(() => readExposure(network, found))
+  const refunds = refundRows(exposure)
+  const kept = refunds.length === 0 && exposure.covers.length > 0
+  return [
+    ['effect', recallEffects[found.kind]],
+    ...totalRows(exposure),
+    ...refunds,
+    ...(kept
+      ? [['sold covers', 'still get evidence, and pay. To refund them instead: nexus registry stop-feeds'] as const]
+      : []),
+  ]
+}
+
 /** Shows a component's name and its present status. */
 export async function showComponent(network: CommandNetwork, found: Awaited<ReturnType<typeof findComponent>>) {
   const { status, mostEql, feeds } = await withChainErrors(() => viewComponent(network, found))
@@ -47,11 +69,12 @@ export async function planOnComponent(network: CommandNetwork, text: string, cal
   const { title, args = [], effects = {}, rows = [], also = [] } = call
   const preferCertified = TAKEDOWN.includes(call.function)
   const found = await withChainErrors(() => findComponent(network, text, { preferCertified }))
+  if (call.function === 'certify') await checkCertifiable(network, found.componentId)
   const shown = await showComponent(network, found)
   return {
     title,
     calls: [registryCall(call.function, found.componentId, ...args), ...also],
     effects: { ...shown.effects, ...effects },
-    rows: [...shown.rows, ...rows],
+    rows: [...shown.rows, ...rows, ...(RECALL.includes(call.function) ? await describeRecall(network, found) : [])],
   }
 }

@@ -1,18 +1,22 @@
 import { componentStatuses } from '@nexus/chain/states'
+import { isRecalled } from '@nexus/evidence/recall/code'
 import {
   type ComponentView,
   componentKinds,
   findComponent,
   listComponents,
   parseKind,
+  recallEffects,
   viewComponent,
 } from '@nexus/governance/registry/component'
+import { type Exposure, readExposure } from '@nexus/governance/registry/exposure'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { optional, required } from '../shared/fields.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
+import { exposureJson, exposureRows } from './exposure.ts'
 
 const STATUSES = componentStatuses.slice(1).join(', ')
 
@@ -47,13 +51,18 @@ export const list = query({
 })
 
 export const show = query({
-  description: 'Show a component: its certificate, any case against it, the feeds that use it, and its history',
+  description:
+    'Show a component: its certificate, any case against it, the covers and feeds that rest on it, and its history',
   example: 'seismic@1.1.0',
   args: { component: required('component', 'ID of the component, NAME@VERSION, or NAME for its latest version') },
-  read: async ({ component }, network) =>
-    viewComponent(network, await findComponent(network, component, { latest: true })),
+  async read({ component }, network) {
+    const found = await findComponent(network, component, { latest: true })
+    const [view, exposure] = await Promise.all([viewComponent(network, found), readExposure(network, found)])
+    return { ...view, exposure }
+  },
   json: view => ({
     ...withTimes(view),
+    exposure: exposureJson(view.exposure),
     certifiedAt: timeOrNull(view.certifiedAt),
     case: view.case && {
       ...view.case,
@@ -66,7 +75,7 @@ export const show = query({
   text: componentText,
 })
 
-function componentText(view: ComponentView): string {
+function componentText(view: ComponentView & { exposure: Exposure }): string {
   const { case: found } = view
   const ifSet = (name: string, value: string | null): [string, string][] => (value === null ? [] : [[name, value]])
   const about: Row[] = [
@@ -78,7 +87,7 @@ function componentText(view: ComponentView): string {
       view.certifier &&
         `CL${view.conformanceLevel}, EQL${view.eql}, by ${view.certifier}, ${formatUtcSeconds(view.certifiedAt)} to ${formatUtcSeconds(view.expiresAt)}`,
     ),
-    ['evidence', `new evidence made with it has level ${view.mostEql} at most`],
+    ...ifSet('effect', isRecalled(view.status) ? recallEffects[view.kind] : null),
     ['content hash', `${view.contentHash}${view.holdsContent ? '' : ' (not certified, or held by another component)'}`],
     ['SBOM hash', view.sbomHash],
     ['download', view.uri],
@@ -87,8 +96,9 @@ function componentText(view: ComponentView): string {
       found &&
         `${found.state}, opened ${formatUtcSeconds(found.openedAt)}, ${found.answered ? 'answered' : 'not answered'}${found.suspendedUntil ? `, suspended until ${formatUtcSeconds(found.suspendedUntil)}` : ''}`,
     ),
+    ...exposureRows(view.exposure),
     ...view.feeds.map(({ feedId, cap, inLine }): [string, string] => [
-      'feed',
+      'linked feed',
       `${feedId} ${cap === 4 ? 'not capped' : `capped at level ${cap}`}${inLine ? '' : `, but its model now allows ${view.mostEql}: run \`nexus registry enforce ${feedId}\``}`,
     ]),
     ...view.history.map(({ event, at, by, reasonHash }): [string, string] => [

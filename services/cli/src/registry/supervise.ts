@@ -1,12 +1,13 @@
 /** Commands that need a role: certifying, and cases against components. */
+import { planReason, readReasons } from '@nexus/actions/reasons'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { optionalList, required } from '../shared/fields.ts'
 import type { NamedCall } from '../shared/named-calls.ts'
-import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import { publishOption, reasonHashOf, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { parseHash } from '../shared/release.ts'
 import { transaction } from '../shared/transaction.ts'
-import { component, planOnComponent, registryCall } from './plan.ts'
+import { component, planOnComponent } from './plan.ts'
 
 function parseLevel(text: string, what: string): number {
   if (/^[1-4]$/.test(text)) return Number(text)
@@ -16,26 +17,37 @@ function parseLevel(text: string, what: string): number {
 const certify = transaction({
   description:
     'Certify a component for a limited time. Needs the role CERTIFYING; nobody can certify a component of their own.',
-  example: 'seismic@1.1.0 --cl 2 --eql 3 --expires 2027-12-31 --reason "Passed the fail-over drill"',
+  example: 'seismic@1.1.0 --cl 1 --eql 3 --expires 2027-12-31 --reason "It passed nexus pack check"',
   args: { component },
   options: {
-    cl: required('n', 'Conformance level, 1 to 4', parseLevel),
+    cl: required('n', 'Conformance level, 1 to 4. From 2 on, the reason is a report, and must be public', parseLevel),
     eql: required(
       'n',
-      'Highest evidence quality level that evidence made with the component can have, 1 to 4',
+      'Highest evidence quality level that a new cover on the component may ask for, 1 to 4',
       parseLevel,
     ),
     expires: required('time', 'End of the certificate (UTC), from one day to two years ahead', text =>
       parseUtcSeconds(text),
     ),
     ...reasonOptions,
+    ...publishOption,
   },
   sender: 'role',
   async plan(input, { network }) {
     const { cl: conformanceLevel, eql, expires } = input
     const reasonHash = await reasonHashOf(input)
     const expiresAt = formatUtcSeconds(expires)
-    return planOnComponent(network, input.component, {
+    const { calls: lastCalls } = await planReason(network, input.publishReason ? await reasonTextOf(input) : undefined)
+    const needsReport = conformanceLevel > 1 && (await readReasons(network, [reasonHash])).size === 0
+    // A decision publishes its own reason.
+    const isDecided = 'asCalls' in input && input.asCalls === true
+    if (needsReport && lastCalls.length === 0 && !isDecided)
+      throw inputError(
+        'no-report',
+        `CL${conformanceLevel} needs a published report, whose hash is the certificate's reason: give the report with --reason-file and add --publish-reason, or certify with --cl 1`,
+        { conformanceLevel },
+      )
+    const plan = await planOnComponent(network, input.component, {
       title: 'Certify a component',
       function: 'certify',
       args: [conformanceLevel, eql, expires, reasonHash],
@@ -43,8 +55,12 @@ const certify = transaction({
       rows: [
         ['result', `certified at CL${conformanceLevel} and EQL${eql} until ${expiresAt}`],
         ['reason', reasonHash],
+        ...(needsReport && isDecided
+          ? [['report', 'give the same text as the reason of the decision, which publishes it'] as const]
+          : []),
       ],
     })
+    return { ...plan, lastCalls }
   },
 })
 
@@ -63,11 +79,6 @@ const supervise = ({ function: name, description, exampleReason, title, result: 
     example: `seismic@1.1.0 --reason "${exampleReason}"`,
     args: { component },
     options: {
-      enforce: optionalList(
-        'feeds',
-        'Also update these linked feeds in the same transaction; the first 16 are always updated',
-        parseHash,
-      ),
       terms: optionalList(
         'hashes',
         'With a template: also update these published terms, by their hashes, in the same transaction',
@@ -77,7 +88,7 @@ const supervise = ({ function: name, description, exampleReason, title, result: 
     },
     sender: 'role',
     async plan(input, { network }) {
-      const { enforce = [], terms = [] } = input
+      const { terms = [] } = input
       const reasonHash = await reasonHashOf(input)
       return planOnComponent(network, input.component, {
         title,
@@ -88,10 +99,7 @@ const supervise = ({ function: name, description, exampleReason, title, result: 
           ['result', then],
           ['reason', reasonHash],
         ],
-        also: [
-          ...enforce.map(feedId => registryCall('enforce', feedId)),
-          ...terms.map((hash): NamedCall => ({ contract: 'TermsStore', function: 'enforceTerms', args: [hash] })),
-        ],
+        also: terms.map((hash): NamedCall => ({ contract: 'TermsStore', function: 'enforceTerms', args: [hash] })),
       })
     },
   })
@@ -112,7 +120,7 @@ export const supervising = {
     description: `Suspend a component for 90 days, after its publisher answered the case or 14 days passed. ${SUPERVISION}`,
     exampleReason: 'The error is confirmed',
     title: 'Suspend a component',
-    result: 'suspended for 90 days; new evidence made with it has level 1',
+    result: 'suspended for 90 days',
   }),
   'suspend-urgently': supervise({
     function: 'suspendUrgently',
@@ -120,7 +128,7 @@ export const supervising = {
       'Suspend a component immediately, for 7 days; this is possible again 30 days after that. Needs the role ALARM, which is for emergencies.',
     exampleReason: 'Reports earthquakes that did not happen',
     title: 'Suspend a component immediately',
-    result: 'suspended for 7 days, or longer if confirmed; new evidence made with it has level 1',
+    result: 'suspended for 7 days, or longer if confirmed',
   }),
   confirm: supervise({
     function: 'confirm',

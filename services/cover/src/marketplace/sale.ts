@@ -1,64 +1,34 @@
 /** A cover on a marketplace pack is sold only while the pack is certified, and only by a pool that pays its author. */
 
 import type { Readable } from '@nexus/actions/reading'
-import { type PackReference, readPackReference } from '@nexus/evidence/marketplace/reference'
-import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
+import { readPackReference } from '@nexus/evidence/marketplace/reference'
+import { readFeed } from '@nexus/evidence/onchain/feed'
 import { inputError } from '@nexus/kit/errors'
-import type { FeedSpec } from '@nexus/kit/feed'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import type { PlannedOffer } from '../onchain/pools/offer-file.ts'
-import { type CoverParts, readCoverParts } from '../onchain/pools/parts.ts'
 import type { PremiumShare } from '../onchain/pools/pool-terms.ts'
-import { coverAt, poolIdOf, readOpening } from '../onchain/pools/read.ts'
-import { type PackStanding, readStanding, requireCertified } from './standing.ts'
+import type { FeedStanding } from '../recall/standing.ts'
+import { PACK_KIND, type PackStanding, readStanding, requireCertified } from './standing.ts'
 
 export type PackSuspension = 'pack-suspended' | 'author-unpaid'
 
 const ONE_BPS = 10_000
-
-const readSpec = async (network: Readable, feedId: Hex): Promise<FeedSpec | null> =>
-  (await publishedFeed(network, feedId).catch(unlessUnreadable))?.spec ?? null
 
 const paidBps = (shares: readonly PremiumShare[], author: Address): number =>
   shares
     .filter(({ kind, account }) => kind === 'author' && isAddressEqual(account, author))
     .reduce((sum, { bps }) => sum + bps, 0)
 
-/** The packs that the feeds of a cover name, with those of its fallbacks. */
-export async function readCoverPacks(
-  network: Readable,
-  { parts }: CoverParts,
-  readFeed = (feedId: Hex) => readSpec(network, feedId),
-): Promise<PackReference[]> {
-  const feedIds = new Set(parts.flatMap(part => [part, ...part.fallbacks]).map(({ product }) => product.feedId))
-  const feeds = await Promise.all([...feedIds].map(feedId => readFeed(feedId)))
-  return feeds.flatMap(feed => (feed && readPackReference(feed)) ?? [])
-}
-
-/** Null if these packs allow a sale by a pool with these shares. */
-export async function findPackSuspension(
-  network: Readable,
-  packs: readonly PackReference[],
+/** Returns what the packs of these feeds hold against a sale by a pool with these shares, or null. */
+export function findPackSuspension(
+  feeds: readonly Pick<FeedStanding, 'pack'>[],
   shares: readonly PremiumShare[],
-): Promise<PackSuspension | null> {
-  for (const [componentId, references] of Map.groupBy(packs, pack => pack.componentId)) {
-    const standing = await readStanding(network, componentId)
-    if (standing?.status !== 'certified') return 'pack-suspended'
-    if (references.some(({ authorBps }) => paidBps(shares, standing.publisher) < authorBps)) return 'author-unpaid'
+): PackSuspension | null {
+  for (const { standing, authorBps } of feeds.flatMap(({ pack }) => pack ?? [])) {
+    if (standing?.kind !== PACK_KIND || standing.status !== 'certified') return 'pack-suspended'
+    if (paidBps(shares, standing.publisher) < authorBps) return 'author-unpaid'
   }
   return null
-}
-
-/** The same for a cover, by its ID. */
-export async function readPackSuspension(
-  network: Readable,
-  coverId: Hex,
-  readFeed?: (feedId: Hex) => Promise<FeedSpec | null>,
-): Promise<PackSuspension | null> {
-  const { offer } = await coverAt(network, coverId)
-  const packs = await readCoverPacks(network, await readCoverParts(network, offer), readFeed)
-  if (packs.length === 0) return null
-  return findPackSuspension(network, packs, (await readOpening(network, poolIdOf(coverId))).terms.shares)
 }
 
 /**
@@ -73,7 +43,7 @@ export async function addAuthorShares(
   const shares = [...written]
   const standings = new Map<Hex, PackStanding>()
   for (const { document, product } of offers.flatMap(({ parts }) => parts)) {
-    const feed = document.feed ?? (await readSpec(network, product.feedId))
+    const feed = document.feed ?? (await readFeed(network, product.feedId))
     const reference = feed && readPackReference(feed)
     if (!reference) continue
     const { componentId, authorBps } = reference

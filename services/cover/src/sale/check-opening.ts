@@ -1,6 +1,7 @@
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
-import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
+import { cachedFeedReader } from '@nexus/evidence/onchain/feed'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Hex } from 'viem'
 import { combineModes } from '../onchain/pools/basket.ts'
 import {
   checkMeasurement,
@@ -35,10 +36,13 @@ export async function checkOpening(
   const windows = pool.offers.flatMap(({ parts }) => parts.map(part => toOfferedWindow(part, part.document.feed)))
   const measurements = await checkMeasurement(network, { poolId, asset, offers: windows })
   const offers: OpeningCheck['offers'] = []
+  const written = new Map(windows.flatMap(({ feedId, feed }) => (feed ? [[feedId, feed]] : [])))
+  const readPublished = cachedFeedReader(network)
+  const readFeed = async (feedId: Hex) => written.get(feedId) ?? readPublished(feedId)
   for (const [index, offer] of pool.terms.offers.entries()) {
     const parts = pool.offers[index]?.parts ?? []
     const stated = combineMeasurements(measurements.splice(0, parts.length))
-    const checked = await checkOffer(network, { subject: `offer ${index}`, offer, parts, stated })
+    const checked = await checkOffer(network, { subject: `offer ${index}`, offer, parts, readFeed, stated })
     const curves = parts.map(({ document }) => [{ formula: document.formula, model: document.feed?.model }])
     const combine = combineModes[pool.offers[index]?.basket?.combine ?? 0]
     const ofRule = checkPayoutRule(`offer ${index}`, combine, curves)
@@ -55,7 +59,7 @@ export async function checkOpening(
     }
     const feeds = await Promise.all(
       parts.map(async ({ from, to, document, product, windows }) => {
-        const feed = document.feed ?? (await publishedFeed(network, product.feedId).catch(unlessUnreadable))?.spec
+        const feed = document.feed ?? (await readFeed(product.feedId)) ?? undefined
         // Cumulative readings have no length: the last is that of the whole period.
         const window = { from, to: windows?.lengthSeconds ? from + windows.lengthSeconds : to }
         return { from, to, feed, window, formula: document.formula }

@@ -1,11 +1,12 @@
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { cachedFeedReader } from '@nexus/evidence/onchain/feed'
 import type { Hex } from 'viem'
-import { readPackSuspension } from '../marketplace/sale.ts'
+import { findPackSuspension } from '../marketplace/sale.ts'
 import type { FeedReader } from '../onchain/pools/describe-parts.ts'
 import { checkCoverMeasurement, type Measurement } from '../onchain/pools/measurement.ts'
 import { type PartProduct, readCoverParts } from '../onchain/pools/parts.ts'
-import { assetOfPool, coverAt, formulaOf, poolIdOf } from '../onchain/pools/read.ts'
+import { assetOfPool, coverAt, formulaOf, poolIdOf, readOpening } from '../onchain/pools/read.ts'
+import { readCoverStanding } from '../recall/standing.ts'
 import { checkBonds } from './check-bonds.ts'
 import { findIndexStop } from './check-index.ts'
 import { checkOffer, type OfferCheck } from './check-offer.ts'
@@ -39,7 +40,7 @@ export async function checkSale(
     sumInsuredAssets === null ? [] : checkBonds(network, asset, BigInt(coverId), sumInsuredAssets),
   ])
   const subject = `cover ${coverId}`
-  const { measurement, findings } = await checkOffer(network, { subject, offer, parts, stated })
+  const { measurement, findings } = await checkOffer(network, { subject, offer, parts, readFeed, stated })
   const readCurve = async ({ product }: PartProduct) => ({ formula: await formulaOf(network, product) })
   const curves = await Promise.all(parts.map(part => Promise.all([part, ...part.fallbacks].map(readCurve))))
   findings.push(...checkPayoutRule(subject, combine, curves))
@@ -63,8 +64,15 @@ function checkStores(subject: string, measurement: Measurement, findings: Findin
   return findings.map(one => (one.code === 'measurement-unknown' ? unchecked : one))
 }
 
-export async function checkPacks(network: Readable, coverId: Hex, readFeed?: FeedReader): Promise<Finding[]> {
-  const code = await readPackSuspension(network, coverId, readFeed)
+export async function checkPacks(
+  network: Readable,
+  coverId: Hex,
+  readFeed: FeedReader = cachedFeedReader(network),
+): Promise<Finding[]> {
+  const covered = await readCoverParts(network, (await coverAt(network, coverId)).offer)
+  const feeds = await readCoverStanding(network, covered, readFeed)
+  if (!feeds.some(({ pack }) => pack)) return []
+  const code = findPackSuspension(feeds, (await readOpening(network, poolIdOf(coverId))).terms.shares)
   if (code === null) return []
   const message = `cover ${coverId} is not on sale: ${RULES[code].summary}. Choose another offer`
   return [createFinding(code, message, { coverId })]

@@ -12,6 +12,7 @@ export type FindingCode =
   | 'too-late'
   | 'index-known'
   | 'pack-suspended'
+  | 'recalled'
   | 'author-unpaid'
   | 'member-absent'
   | 'before-notice'
@@ -19,6 +20,7 @@ export type FindingCode =
   | 'bonds-sponsored'
   | 'not-measured'
   | 'feed-capped'
+  | 'weak-certificate'
   | 'never-pays'
   | 'trigger-unreachable'
   | 'measurement-unknown'
@@ -48,6 +50,7 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
   'too-late': { severity: 'error', override: 'allowLate', summary: 'it could never be sold' },
   'index-known': { severity: 'error', override: 'allowLate', summary: 'it is sold when a part of its index is known' },
   'pack-suspended': { severity: 'error', summary: 'its pack is suspended, or no longer certified' },
+  recalled: { severity: 'error', summary: 'the seats have recalled its model or reader, or stopped its evidence' },
   'author-unpaid': { severity: 'error', summary: 'the pool does not pay the author of its pack' },
   'member-absent': { severity: 'error', summary: 'a rail has not joined its index, or has left it' },
   'before-notice': { severity: 'error', summary: 'a member could still leave its index' },
@@ -64,8 +67,9 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
   'feed-capped': {
     severity: 'error',
     override: 'allowUnmeasured',
-    summary: 'its feed is capped below the evidence level on which it pays',
+    summary: 'its feed is capped below the level of its evidence',
   },
+  'weak-certificate': { severity: 'error', summary: 'the certificate of its code is too low, or ends too early' },
   'never-pays': { severity: 'error', override: 'allowUnmeasured', summary: 'it pays nothing at any possible index' },
   'trigger-unreachable': { severity: 'error', summary: 'its source can never make it pay' },
   'measurement-unchecked': {

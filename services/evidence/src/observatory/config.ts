@@ -48,6 +48,8 @@ const registryChain = chainSchema.extend({
   registry: address,
   /** As a relayer's. */
   capsRegistry: address.optional(),
+  /** As a relayer's. Left out, it is that of `relayerConfig`. */
+  components: address.optional(),
   fromBlock: z.int().min(0).default(0),
 })
 
@@ -131,10 +133,11 @@ export type ObservatoryConfig = Omit<z.infer<typeof observatorySchema>, 'sources
 
 /** What an observatory takes from the relayer beside it. */
 function fromRelayer(file: string) {
-  const { listen, tls, peers, sources, scope, packsDir, network, operator, publish } = readRelayerConfig(file)
+  const { chain, listen, tls, peers, sources, scope, packsDir, network, operator, publish } = readRelayerConfig(file)
   const host = { '0.0.0.0': '127.0.0.1', '::': '::1' }[listen.host] ?? listen.host
   const own = `${tls ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${listen.port}`
   return {
+    components: chain.components,
     relayers: [own, ...peers.map(peer => peer.url)],
     sources,
     tls,
@@ -199,6 +202,7 @@ export function readObservatoryConfig(file: string): ObservatoryConfig {
     throw inputError('bad-config', `${file}: relayers: name at least one, or give relayerConfig`, { file })
   return {
     ...config,
+    ...(operator?.components && { chain: { components: operator.components, ...config.chain } }),
     jobs: readJobs(config.jobs, { file, chainIds, at, packsDir }),
     relayers,
     sources: { ...operator?.sources, ...resolveSources(config.sources, at) },

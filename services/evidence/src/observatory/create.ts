@@ -15,7 +15,7 @@ export interface NewObservatory {
   rpcUrls: readonly string[]
   /** Where it learns of new contracts and operators. */
   network?: NewNetworkSettings | undefined
-  manifest: Pick<Manifest, 'chainId' | 'registry' | 'earlier' | 'deployedAtBlock'> & CoversManifest
+  manifest: Pick<Manifest, 'chainId' | 'registry' | 'earlier' | 'registries' | 'deployedAtBlock'> & CoversManifest
   port: number
   /** Also serves the studio of the web app, on this port. */
   studioPort?: number | undefined
@@ -57,6 +57,7 @@ export async function createObservatory(options: NewObservatory): Promise<{ fold
       rpcUrls,
       registry: manifest.registry,
       capsRegistry: manifest.earlier && capsRegistryOf(manifest),
+      components: manifest.registries?.component,
       fromBlock: manifest.deployedAtBlock,
       ...contracts,
     },

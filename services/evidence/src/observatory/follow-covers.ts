@@ -7,8 +7,8 @@ import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 import type { Clock } from '@nexus/runtime/service/clock'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
-import type { SuspensionCheck } from '../marketplace/suspension.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
+import type { SuspensionCheck } from '../recall/suspension.ts'
 import { objectionText } from '../scope/rules.ts'
 import type { Scope } from '../scope/scope.ts'
 import type { Job } from './config.ts'
@@ -74,7 +74,10 @@ async function findRefused(
       if (objection) refused.set(cover, objectionText(objection))
     } catch (error) {
       if (!(error instanceof NexusError)) throw error
-      refused.set(cover, `the status of its pack could not be read, and is read again: ${error.message}`)
+      refused.set(
+        cover,
+        `the status of its pack, model or reader could not be read, and is read again: ${error.message}`,
+      )
     }
   }
   return refused

@@ -18,7 +18,6 @@ import { createShards, replicaStatus, type Shard } from '@nexus/runtime/service/
 import { type UnpaidWatch, watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import { type FollowedChain, memberReader } from '../indices/inputs.ts'
 import { withPackSources } from '../marketplace/source.ts'
-import { createSuspensionCheck } from '../marketplace/suspension.ts'
 import { type Catalogue, loadCatalogue } from '../packs/catalogue.ts'
 import { openCollection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
@@ -30,6 +29,8 @@ import { chooseSourceClock } from '../packs/source-clock.ts'
 import { gapSeconds } from '../packs/source-delay.ts'
 import type { MeasureDeps } from '../progress/measure.ts'
 import { publishNext } from '../progress/publisher.ts'
+import { createCapReader } from '../recall/caps.ts'
+import { createSuspensionCheck } from '../recall/suspension.ts'
 import { watchLocalStart } from '../relayer/local-peers.ts'
 import { openSite, type Site } from '../relayer/publish/site.ts'
 import { createCollector, type Wanted, wantedBy } from '../scope/collector.ts'
@@ -220,7 +221,7 @@ function assemble(
     })
     const registry = createRegistry(chain, database, {
       address: settings.registry,
-      capsRegistry: settings.capsRegistry,
+      components: settings.components,
       fromBlock: settings.fromBlock,
     })
     correctJobTimes(database, clock.nowMs())
@@ -267,6 +268,7 @@ function assemble(
         },
       }
     }
+    const covers = settings.coverPools && coversOf(settings.coverPools)
     return {
       ...{ chain, registry, uptime },
       withStates: createAnchorStates({ chain, registry, state }, settings.registry),
@@ -278,10 +280,11 @@ function assemble(
       jobs: written,
       skipped: [],
       measuring: { catalogue, obtain, parse },
-      ...(settings.coverPools && { covers: coversOf(settings.coverPools) }),
+      ...(covers && { covers }),
       deps: {
         ...shared,
         ...{ state, registry, others },
+        readCap: createCapReader({ chain, registry, unpaid: covers?.unpaid }, settings),
         log: deps.log ?? createLog(all.length > 1 ? `observatory on chain ${chainId}` : 'observatory', config.logLevel),
         config: { ...config, relayers },
         turns: createTurns(shard),

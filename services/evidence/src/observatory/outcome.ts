@@ -4,6 +4,7 @@ import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 import type { Transport } from '@nexus/runtime/http/transport'
 import type { Clock } from '@nexus/runtime/service/clock'
 import type { Log } from '@nexus/runtime/service/log'
+import type { ReadCap } from '../recall/caps.ts'
 import type { OtherChains } from './chains.ts'
 import type { TurnClaims } from './claim-turn.ts'
 import type { Job, ObservatoryConfig } from './config.ts'
@@ -21,8 +22,9 @@ export interface WorkDeps {
   clock: Clock
   log: Log
   state: State
-  registry: Pick<Registry, 'head' | 'anchorsOfWindow' | 'latestSequence' | 'stateOf' | 'capOf'> &
+  registry: Pick<Registry, 'head' | 'anchorsOfWindow' | 'latestSequence' | 'stateOf'> &
     Partial<Pick<Registry, 'configuration' | 'anchorsWithin'>>
+  readCap: ReadCap
   transport: Transport
   config: Pick<ObservatoryConfig, 'relayers' | 'delivery' | 'sourceRetryMs' | 'storeDir'>
   /** @param revises the anchored pack of the same window that this one corrects */
@@ -47,7 +49,7 @@ export type JobOutcome =
   | { kind: 'standby' }
   | { kind: 'no-index' }
   | { kind: 'source-failed'; error: NexusError }
-  /** The registry would refuse the report: its level is above what the feed is capped at. */
+  /** The feed is capped below the level of the pack, or stopped: then `mostEql` is 0. */
   | { kind: 'capped'; eql: number; mostEql: number }
   | { kind: 'postponed' }
   /** A sold cover or a repeating feed that the operators do not measure, or not today. */

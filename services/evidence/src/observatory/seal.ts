@@ -10,6 +10,7 @@ import { EXPRESSION } from '../packs/expression.ts'
 import { listSignedDatasets, PLAN } from '../packs/feed-sources.ts'
 import { isMedianResult, MEDIAN } from '../packs/median.ts'
 import { retryAfterMs } from '../packs/retry-after.ts'
+import { describeCap } from '../recall/caps.ts'
 import { isInReach, latestAmong, slotOf } from '../relayer/sequences.ts'
 import { isOutOfRange } from '../scope/feeds/range.ts'
 import { commonSequence, type SealedPack } from './chains.ts'
@@ -138,7 +139,7 @@ export async function seal(
       ({ claims }) =>
         claims.revises === revises && claims.sequence >= next && isInReach(claims.sequence, latest, nowSeconds),
     )
-    if (made && made.claims.eql <= (await registry.capOf(feedId))) return keep(deps, job, made)
+    if (made && made.claims.eql <= (await deps.readCap({ feedId, ...job.window }))) return keep(deps, job, made)
     const sequence = restart ?? commonSequence(others, { feedId, next, latest, nowSeconds })
     return sealUnder(deps, job, sequence, attempt)
   })
@@ -201,11 +202,10 @@ async function sealUnder(
     state.postpone(job, 'no-index', nowMs + INTERIM_RETRIES * retryMs, ['no higher payout is certain so far'])
     return { kind: 'no-index' }
   }
-  const mostEql = await registry.capOf(job.feedId) // INV-REL-14
+  const mostEql = await deps.readCap({ feedId: job.feedId, ...job.window }) // INV-REL-14
   if (claims.eql > mostEql) {
-    const reason = `the feed is capped at level ${mostEql}, the pack has level ${claims.eql}`
-    state.postpone(job, 'waiting', nowMs + retryMs, [reason])
-    log.warn({ job: job.name, eql: claims.eql, mostEql, retryMs }, 'the feed is capped below: nothing is sent')
+    state.postpone(job, 'waiting', nowMs + retryMs, [describeCap(mostEql, claims.eql)])
+    log.warn({ job: job.name, eql: claims.eql, mostEql, retryMs }, 'the feed is stopped or capped: nothing is sent')
     return { kind: 'capped', eql: claims.eql, mostEql }
   }
   if (turn === 'try') {

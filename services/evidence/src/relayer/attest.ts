@@ -5,6 +5,7 @@ import type { Configuration, Registry } from '@nexus/runtime/evidence-registry/r
 import type { SigningKey } from '@nexus/runtime/keys/device-key'
 import type { Clock } from '@nexus/runtime/service/clock'
 import { receiptsRoot } from '../aep/receipt.ts'
+import { describeCap, type ReadCap } from '../recall/caps.ts'
 import { aboveCap } from './cap.ts'
 import { requireReceipt } from './receipts.ts'
 import { type ReportDomain, signReport } from './signatures.ts'
@@ -13,7 +14,8 @@ import type { PackRecord, State, StoredReceipt } from './state.ts'
 export interface AttestDeps {
   clock: Clock
   state: State
-  registry: Pick<Registry, 'configuration' | 'sync' | 'anchor' | 'capOf' | 'modelOf'>
+  registry: Pick<Registry, 'configuration' | 'sync' | 'anchor' | 'modelOf'>
+  readCap: ReadCap
   domain: ReportDomain
   /** Our address, lower case. */
   operator: Hex
@@ -110,16 +112,12 @@ function requireReceipts(
   return [...root.operators.values()]
 }
 
-async function requireUnderCap({ registry }: AttestDeps, report: Report): Promise<void> {
-  const above = await aboveCap(registry, report)
+async function requireUnderCap(deps: AttestDeps, report: Report): Promise<void> {
+  const above = await aboveCap(deps, report)
   if (!above) return
-  const { feedId, componentId, eql, mostEql } = above
-  const standing = componentId ? `component ${componentId}` : 'a component that is not known here'
-  throw verificationError(
-    'above-cap',
-    `feed ${feedId} is capped at level ${mostEql} by the standing of ${standing}: level ${eql} is not signed`,
-    { ...above },
-  )
+  const model = above.componentId ? `component ${above.componentId}` : 'not known here'
+  const message = `we sign no report of feed ${above.feedId}, whose model is ${model}: ${describeCap(above.mostEql, above.eql)}`
+  throw verificationError('above-cap', message, { ...above })
 }
 
 function rootOf(receipts: readonly Uint8Array[], { report }: PackRecord, configuration: Configuration) {

@@ -47,9 +47,9 @@ export const relayerSchema = z.strictObject({
   chain: chainSchema.extend({
     ...coverContractsSchema.shape,
     registry: address,
-    /** After an upgrade: the first generation's registry, which has the caps of feeds. */
+    /** After an upgrade: the first generation's registry, to which the component registry writes the caps of feeds. */
     capsRegistry: address.optional(),
-    /** The registry of components: with it a refusal names the one whose standing caps a feed. */
+    /** The component registry, which says what the seats have recalled or stopped. */
     components: address.optional(),
     /** The EvidenceOutbox contracts of mirrors, whose entries it signs. */
     outboxes: z.array(address).optional(),

@@ -3,6 +3,7 @@ import type { Configuration, Registry } from '@nexus/runtime/evidence-registry/r
 import type { Sender } from '@nexus/runtime/sender/sender'
 import type { Clock } from '@nexus/runtime/service/clock'
 import type { Log } from '@nexus/runtime/service/log'
+import type { ReadCap } from '../recall/caps.ts'
 import { aboveCap } from './cap.ts'
 import { leadersOf } from './committee.ts'
 import { anchorKey, type GatherOutcome } from './gather.ts'
@@ -19,8 +20,8 @@ export interface LeadDeps {
   clock: Clock
   log: Log
   state: Pick<State, 'unanchored'>
-  registry: Pick<Registry, 'configuration' | 'latestSequence' | 'capOf' | 'modelOf'> &
-    Partial<Pick<Registry, 'isStopped'>>
+  registry: Pick<Registry, 'configuration' | 'latestSequence' | 'modelOf'> & Partial<Pick<Registry, 'isStopped'>>
+  readCap: ReadCap
   sender: Pick<Sender, 'get'>
   operator: Hex
   takeOverMs: number
@@ -100,9 +101,9 @@ export function createLeader(deps: LeadDeps): Leader {
 
   /** Nobody is asked to sign, and nothing is sent, as long as the registry would refuse it. */
   async function isCapped({ aepId, report }: PackRecord): Promise<boolean> {
-    const above = await aboveCap(registry, report)
+    const above = await aboveCap(deps, report)
     if (above && cappedAt.get(aepId) !== above.mostEql)
-      log.warn({ aepId, ...above }, 'not anchored: its feed is capped below its level')
+      log.warn({ aepId, ...above }, 'not anchored: its feed is stopped, or capped below its level')
     if (above) cappedAt.set(aepId, above.mostEql)
     else cappedAt.delete(aepId)
     return above !== undefined

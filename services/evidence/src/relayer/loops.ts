@@ -340,6 +340,7 @@ function leaderOf(parts: Parts): ReturnType<typeof createLeader> {
     log,
     state,
     registry,
+    readCap: parts.readCap,
     sender,
     operator,
     takeOverMs: config.attestation.takeOverMs,

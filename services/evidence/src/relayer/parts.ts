@@ -20,7 +20,6 @@ import type { Loop } from '@nexus/runtime/service/loop'
 import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import { memberReader } from '../indices/inputs.ts'
 import { withPackSources } from '../marketplace/source.ts'
-import { createSuspensionCheck } from '../marketplace/suspension.ts'
 import { feedWaits } from '../observatory/feed-waits.ts'
 import { loadCatalogue } from '../packs/catalogue.ts'
 import { openCollection } from '../packs/collection.ts'
@@ -28,6 +27,8 @@ import { computeIndex } from '../packs/compute.ts'
 import { type OpenGrids, withGrids } from '../packs/grid-inputs.ts'
 import { parseOnce } from '../packs/parse-once.ts'
 import { chooseSourceClock } from '../packs/source-clock.ts'
+import { createCapReader } from '../recall/caps.ts'
+import { createSuspensionCheck } from '../recall/suspension.ts'
 import { repeatsByFeed } from '../scope/repeats.ts'
 import { paysOn } from '../scope/rules.ts'
 import type { FeedWindow } from '../scope/windows.ts'
@@ -135,7 +136,6 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   const registry = createRegistry(chain, database, {
     address: config.chain.registry,
     components: config.chain.components,
-    capsRegistry: config.chain.capsRegistry,
     fromBlock: config.chain.fromBlock,
     log,
   })
@@ -234,6 +234,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     collection,
     proofs,
     registry,
+    readCap: createCapReader({ chain, registry, unpaid }, config.chain),
     contradictions: () => contradictions(database),
     recovery: openRecovery(database, log, operator, registry.configurationOf, signedElsewhere),
     sender: {

@@ -10,8 +10,8 @@ import type { Clock } from '@nexus/runtime/service/clock'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
 import type { PackReport } from '../aep/build.ts'
-import type { SuspensionCheck } from '../marketplace/suspension.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
+import type { SuspensionCheck } from '../recall/suspension.ts'
 import {
   budgetRemedy,
   feedObjections,

@@ -119,7 +119,8 @@ export async function serve(parts: Parts): Promise<string> {
     },
     isInDoubt: pack => isInDoubt(parts.database, pack.report),
     awaitVerdict: parts.verdicts.of,
-    attest: request => attest({ clock, state, registry, domain, operator, privateKey }, request),
+    attest: request =>
+      attest({ clock, state, registry, readCap: parts.readCap, domain, operator, privateKey }, request),
     onAttestation(outcome) {
       instruments.attestations.inc({ outcome: outcome.kind === 'signed' ? 'signed' : outcome.code })
       if (outcome.kind === 'signed') return

@@ -42,6 +42,8 @@ export type Warning =
   | { kind: 'safeguard'; call: number; words: string; sentence: DecodedCall['sentence'] }
   | { kind: 'pays-token'; account: Party }
   | { kind: 'competes'; proposal: string; amount: Amount; available: Amount }
+  | { kind: 'refunds-covers'; count: number; amount: Amount; premium: Amount }
+  | { kind: 'covers-unread' }
   | { kind: 'too-many'; count: number }
   | { kind: 'timelock-pays'; call: number }
   | { kind: 'parks' | 'void-stalls' }

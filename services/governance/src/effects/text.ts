@@ -70,6 +70,10 @@ export const effectTexts = {
   'pays-token': '{account} is the contract of a token, and no person’s account. Money that is paid to it is lost.',
   competes:
     'Other open proposals want {amount} of the same money, the oldest being proposal {proposal}. The rail can spend only {available}, so not all of them can be paid.',
+  'refunds-covers':
+    'Open covers can be left without evidence by this: {count}. Their premiums of {premium} would be refunded, instead of up to {amount} being paid.',
+  'covers-unread':
+    'The open covers could not be read, so it is not known which of them this leaves without evidence. Try again before you vote.',
   'too-many': 'More changes are not shown: {count}.',
   'timelock-pays':
     'Call {call} pays from the rail’s timelock, and not from its treasury. It fails unless the timelock holds the money. To pay from the treasury, use `nexus rail spend`, or the form “Pay from the budget”.',

@@ -17,6 +17,7 @@ import {
 } from '../disputes/ruling-calls.ts'
 import { refusePrivateCharter } from '../rail/file/private-charter.ts'
 import { assembleCharter, planRailOpening, type RailFileDeps, toOpeningFile } from '../rail/rail-file.ts'
+import { checkCertifiable } from '../registry/certifier.ts'
 import type { Payment } from '../treasury/payments.ts'
 import { planSafePayments } from '../treasury/safe.ts'
 import { hashRationale } from './rationale.ts'
@@ -104,7 +105,9 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
       return encode((await prepareOverruling(chain, { aepId: action.aepId, isAll: action.isAll, reasonHash })).call)
     case 'certify': {
       const { componentId, conformanceLevel, eql, expiresAt } = action
-      return call('ComponentRegistry', 'certify', componentId, conformanceLevel, eql, expiresAt, reasonHash)
+      const calls = call('ComponentRegistry', 'certify', componentId, conformanceLevel, eql, expiresAt, reasonHash)
+      if (!(await checkCertifiable(chain, componentId)).isBlocked) return calls
+      return calls.flatMap(({ to, data }) => call('AccessManager', 'execute', to, data))
     }
     case 'supervise':
       return call('ComponentRegistry', action.step, action.componentId, reasonHash)

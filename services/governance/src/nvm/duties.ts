@@ -4,6 +4,7 @@ import { giveToCommons, lapseAward, redirectAward, revokeStream, takeTransfer } 
 import { findRulingDuties, rulingKinds } from '../commons/costly-rulings.ts'
 import { commonsKinds, findCommonsDuties } from '../commons/duties.ts'
 import { commentOnNip, submitNip, withdrawNip } from '../nips/actions.ts'
+import { resumeEvidence, stopEvidence } from '../registry/actions.ts'
 import { componentKindsOfDuty, findComponentDuties } from '../registry/duties.ts'
 import { readSeats } from '../seats.ts'
 import { fundSafe } from '../treasury/fund.ts'
@@ -85,6 +86,8 @@ export const nvmDuties: DutyArea = {
     submitNip,
     commentOnNip,
     withdrawNip,
+    stopEvidence,
+    resumeEvidence,
   ],
   findDuties: context =>
     readAll(context, {

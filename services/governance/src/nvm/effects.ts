@@ -13,6 +13,7 @@ import type { StateName } from '../decision.ts'
 import { classOf, type Rule, ruleOf } from '../decisions.ts'
 import { asNvmReads, decodeCalls } from '../decode.ts'
 import type { CallEffects, Warning } from '../effects/effect.ts'
+import { withCarried } from '../effects/from-arguments.ts'
 import { namesOf } from '../effects/names.ts'
 import { effectsInArguments, type Proposed, readEffects } from '../effects/read.ts'
 import { answerOf, type Check } from '../effects/simulate.ts'
@@ -46,8 +47,18 @@ export const readDecisionEffects = async (network: GovernedNetwork, decision: Pr
   withSafeTable(
     network,
     { ...decision, isOpen: isOpenDecision(decision.state) },
-    await simulateDecision(network, decision),
+    await withRefunds(network, decision, await simulateDecision(network, decision)),
   )
+
+const CAN_REFUND = /^ComponentRegistry\.(stopFeeds|suspend|suspendUrgently|confirm|delist|certify)\(/
+
+/** Adds the covers that an open decision can leave without evidence. Other decisions load none of that code. */
+async function withRefunds(network: GovernedNetwork, decision: ProposedDecision, effects: CallEffects) {
+  const calls = decision.calls.flatMap(withCarried).filter(call => CAN_REFUND.test(`${call.contract}.${call.function}`))
+  if (calls.length === 0 || !isOpenDecision(decision.state)) return effects
+  const { warnOfRefunds } = await import('../registry/refunds.ts')
+  return { ...effects, warnings: [...(await warnOfRefunds(network, calls)), ...effects.warnings] }
+}
 
 async function simulateDecision(network: GovernedNetwork, decision: ProposedDecision): Promise<CallEffects> {
   const { calls, rule, readyAt } = decision

@@ -157,9 +157,8 @@ export const keys = {
     name: 'publisher or maintainer',
     term: 'Whoever proposed a component, permanently, and whom it names',
     worst:
-      'Withdraw the proposal before it is certified, or answer a case badly, so that the component is suspended or delisted. It cannot change the content',
+      'Withdraw the proposal before the seats take it up, or answer a case badly, so that the component is suspended or delisted. It cannot change the content, or block a certificate',
     functions: { ComponentRegistry: 'answer nameMaintainer withdraw' },
-    harms: { victims: ['decision'], functions: { ComponentRegistry: 'withdraw' } },
   },
   manager: {
     name: 'seller of a pool',

@@ -92,9 +92,8 @@ const covers: readonly OpenUse[] = [
   },
   {
     name: "Apply a component's standing",
-    worst:
-      "Cap a feed's new evidence at the level that its model's standing allows. Stop the sale of a delisted template",
-    functions: { ComponentRegistry: 'enforce enforceComponent linkFeed', TermsStore: 'enforceTerms' },
+    worst: 'Link a feed to its model, which changes no evidence. Stop the sale of a delisted template',
+    functions: { ComponentRegistry: 'linkFeed', TermsStore: 'enforceTerms' },
   },
   {
     name: 'Deposit capital, or roll a standing order',

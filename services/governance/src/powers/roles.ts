@@ -160,7 +160,7 @@ export const roles = [
   {
     id: 11n,
     name: 'RULING',
-    may: 'void one disputed report for each window of a feed, uphold disputed evidence, extend a dispute once; overrule a panel’s finding before it takes bonds',
+    may: 'void one disputed report for each window of a feed, uphold disputed evidence, extend a dispute once; overrule a panel’s finding before it takes bonds; stop the evidence of feeds, so that their open covers are refunded, and resume it',
     mayNever:
       'void what a quorum signs again, unless a drawn panel left it undecided; make a void pack pay; choose who is drawn',
     functions: {
@@ -171,12 +171,13 @@ export const roles = [
         'overrule(bytes32,bytes32)',
         'overruleAll(uint32,bytes32)',
       ],
+      ComponentRegistry: ['stopFeeds(bytes32[],bytes32)', 'resumeFeeds(bytes32[],bytes32)'],
     },
   },
   {
     id: 21n,
     name: 'CAPPING',
-    may: 'say what level new reports of a feed may have at most: what the standing of its model allows',
+    may: 'cap a feed that the seats have stopped at level 1, and lift that cap',
     mayNever:
       'change what is anchored, its level, its dispute or when it is final; stop reports of level 1; act unless the registry does',
     heldBy: 'ComponentRegistry',

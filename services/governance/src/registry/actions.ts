@@ -1,17 +1,21 @@
-/** The steps of a component that have a deadline: its case, its certificate, and the level of its feeds. */
+/** The steps of a component that have a deadline: its case, its certificate, and the evidence of its feeds. */
 import { actionCall, defineAction } from '@nexus/actions/action'
 import { choiceField, flagField, hashField, textField, timeField } from '@nexus/actions/fields'
 import { hashReason, planReason } from '@nexus/actions/reasons'
+import { cappingRegistryAbi } from '@nexus/chain/capping-registry'
+import { hasCappingRegistry } from '@nexus/evidence/recall/stops'
 import { refusal } from '@nexus/kit/refusal'
-import { DAY } from '@nexus/kit/time'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
+import { encodeCall } from '../call.ts'
 import type { GovernedNetwork } from '../contracts.ts'
 import { componentRegistry } from '../nips/read.ts'
 import { planDecisionAction } from '../nvm/actions.ts'
 import { say } from '../nvm/messages.ts'
 import { defineProposal, requireEndWithin } from '../nvm/propose.ts'
-
-const MAX_CERTIFICATE_SECONDS = 730 * DAY
+import { hashRationale } from '../nvm/rationale.ts'
+import { MAX_CERTIFICATE_SECONDS } from './case.ts'
+import { findComponent, type Listed, listLinkedFeeds, withStanding } from './component.ts'
 
 const component = hashField(say('component'))
 
@@ -75,6 +79,64 @@ export const renewCertificate = defineProposal({
   },
 })
 
+const readListed = async (chain: ChainReader, componentId: Hex): Promise<Listed> =>
+  withStanding(chain, await findComponent(chain, componentId))
+
+export const protectCovers = defineProposal({
+  name: 'nvm.protectCovers',
+  title: say('protect'),
+  about: say('protectAbout'),
+  fields: { component },
+  async calls(chain, { component: componentId }, reason) {
+    const { readProtection } = await import('./exposure.ts')
+    const model = await readListed(chain, componentId)
+    const protection = await readProtection(chain, model)
+    if (!protection) throw refusal('nothing-due', say('noneExposed'), { componentId })
+    const { eql, expiresAt } = protection
+    const { conformanceLevel } = model
+    return planDecisionAction(chain, { kind: 'certify', componentId, conformanceLevel, eql, expiresAt }, reason)
+  },
+})
+
+/** @throws Refusal `not-supported` */
+export async function requireStops(chain: ChainReader): Promise<void> {
+  if (await hasCappingRegistry(chain)) throw refusal('not-supported', say('cannotStop'))
+}
+
+/** Lists the feeds of a component's open covers and repeating feeds that are running, or those that are stopped. */
+export async function listFeedsToSwitch(chain: ChainReader, componentId: Hex, stop: boolean): Promise<Hex[]> {
+  await requireStops(chain)
+  const { feedIdsOf, readExposure } = await import('./exposure.ts')
+  const exposure = await readExposure(chain, await findComponent(chain, componentId))
+  const { stoppedFeedIds } = exposure
+  const feedIds = stop ? feedIdsOf(exposure).filter(one => !stoppedFeedIds.includes(one)) : stoppedFeedIds
+  if (feedIds.length === 0) throw refusal('nothing-due', say(stop ? 'noneRunning' : 'noneStopped'), { componentId })
+  return feedIds
+}
+
+const switchFeeds = (stop: boolean) => async (chain: ChainReader, input: { component: Hex }, reason: string) => {
+  const feedIds = await listFeedsToSwitch(chain, input.component, stop)
+  const call = { functionName: stop ? 'stopFeeds' : 'resumeFeeds', args: [feedIds, hashRationale(reason)] }
+  return [encodeCall({ label: call.functionName, ...componentRegistry(chain), ...call })]
+}
+
+export const stopEvidence = defineProposal({
+  name: 'nvm.stopEvidence',
+  title: say('stopEvidence'),
+  about: say('stopEvidenceAbout'),
+  fields: { component },
+  calls: switchFeeds(true),
+})
+
+export const resumeEvidence = defineProposal({
+  name: 'nvm.resumeEvidence',
+  title: say('resumeEvidence'),
+  about: say('resumeEvidenceAbout'),
+  fields: { component },
+  calls: switchFeeds(false),
+})
+
+/** It lifts the caps that a registry before 0.6.0 keeps after a suspension has ended. It lowers none, since that would take payouts away. */
 export const enforceStanding = defineAction({
   name: 'nvm.enforceStanding',
   title: say('enforce'),
@@ -82,8 +144,13 @@ export const enforceStanding = defineAction({
   who: say('byAnyone'),
   done: say('done'),
   fields: { component },
-  async plan({ chain }, input) {
-    const call = { ...componentRegistry(chain), functionName: 'enforceComponent', args: [input.component] }
-    return { calls: [actionCall(say('enforceCall', input), call)] }
+  async plan({ chain }, { component: componentId }) {
+    const feeds = (await listLinkedFeeds(chain, await readListed(chain, componentId))).filter(({ inLine }) => !inLine)
+    if (feeds.length === 0) throw refusal('nothing-due', say('noneCapped'), { componentId })
+    const registry = { address: componentRegistry(chain).address, abi: cappingRegistryAbi }
+    const calls = feeds.map(({ feedId }) =>
+      actionCall(say('liftCap', { feed: feedId }), { ...registry, functionName: 'enforce', args: [feedId] }),
+    )
+    return { calls }
   },
 })

@@ -4,6 +4,9 @@ import type { caseStates } from './component.ts'
 /** As in ComponentRegistry. */
 const ANSWER_SECONDS = 14 * DAY
 export const DECISION_SECONDS = 30 * DAY
+export const MAX_CERTIFICATE_SECONDS = 730 * DAY
+/** A renewal is due this long before a certificate ends. A ratification can take 18 days, and needs its assessment 14 days before. */
+export const RENEWAL_SECONDS = 60 * DAY
 
 interface Case {
   state: (typeof caseStates)[number]

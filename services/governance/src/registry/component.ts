@@ -1,7 +1,9 @@
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { cappingRegistryAbi } from '@nexus/chain/capping-registry'
 import { capsRegistryOf } from '@nexus/chain/generations'
 import { componentStatuses } from '@nexus/chain/states'
+import { hasCappingRegistry } from '@nexus/evidence/recall/stops'
 import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain/reader'
 import { readEvents } from '@nexus/runtime/events/read'
@@ -18,6 +20,16 @@ export type ComponentStatus = (typeof componentStatuses)[number]
 export const caseStates = ['closed', 'open', 'urgent', 'suspended'] as const
 
 const NO_ID = `0x${'00'.repeat(32)}`
+
+/** What a suspension or a delisting does, for each kind. None of them changes what a sold cover pays. */
+export const recallEffects: Readonly<Record<ComponentKind, string>> = {
+  model: 'no cover that runs it is sold, and no rail can use it',
+  'data-source': 'no cover is sold whose feed names it as its reader, by `source.codeHash`',
+  pack: 'no cover on it is sold, if it is a pack of the marketplace. No rail can use it',
+  template: 'a suspension has none. After a delisting, no cover with its formula is sold',
+  node: 'none: nothing in Nexus acts on the standing of a node',
+  agent: 'none: nothing in Nexus acts on the standing of an agent. Its owner ends its permission',
+}
 
 export function parseKind(text: string): ComponentKind {
   const kind = componentKinds.find(known => known === text)
@@ -82,7 +94,7 @@ export async function listComponents(chain: GovernedNetwork): Promise<Listed[]> 
   return Promise.all(proposed.map(one => withStanding(chain, one)))
 }
 
-async function withStanding({ client, manifest }: GovernedNetwork, proposed: Proposed): Promise<Listed> {
+export async function withStanding({ client, manifest }: GovernedNetwork, proposed: Proposed): Promise<Listed> {
   const registry = { address: registryAt(manifest, 'component'), abi: componentRegistryAbi } as const
   const args = [proposed.componentId] as const
   const [component, status] = await Promise.all([
@@ -146,7 +158,7 @@ export interface LinkedFeed {
   feedId: Hex
   /** The highest level of its reports, as the evidence registry enforces it; 4 is no cap. */
   cap: number
-  /** Whether that is what the component's standing says at this moment. */
+  /** False where a registry before 0.6.0 still caps the feed below its model's certificate. Anyone can lift such a cap. */
   inLine: boolean
 }
 
@@ -164,7 +176,7 @@ export interface ComponentView extends Listed {
   certifiedAt: number
   /** Whether it is the one component that its content is certified as. */
   holdsContent: boolean
-  /** The highest level of evidence made with it now. */
+  /** The evidence level of its certificate, or 1 while it has none in force. */
   mostEql: number
   case: {
     state: (typeof caseStates)[number]
@@ -173,36 +185,45 @@ export interface ComponentView extends Listed {
     suspendedUntil: number
     nextUrgentAt: number
   } | null
-  /** The first sixteen that were linked. */
   feeds: LinkedFeed[]
   history: ComponentEvent[]
+}
+
+const levelInForce = ({ status, eql }: Listed): number => (status === 'certified' ? eql : 1)
+
+export async function listLinkedFeeds({ client, manifest }: GovernedNetwork, model: Listed): Promise<LinkedFeed[]> {
+  const address = registryAt(manifest, 'component')
+  const links = await readEvents(client, {
+    address,
+    abi: componentRegistryAbi,
+    eventName: 'FeedLinked',
+    args: { componentId: model.componentId },
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  if (links.length === 0) return []
+  const capsByStanding = await hasCappingRegistry({ client, manifest })
+  const caps = { address: capsRegistryOf(manifest), abi: evidenceRegistryAbi, functionName: 'capOf' } as const
+  const feeds = links.map(async ({ args: { feedId } }) => {
+    const cap = await client.readContract({ ...caps, args: [feedId] })
+    return { feedId, cap, inLine: !capsByStanding || cap >= levelInForce(model) }
+  })
+  return Promise.all(feeds)
 }
 
 export async function viewComponent(chain: ChainReader, proposed: Proposed): Promise<ComponentView> {
   const { client, manifest } = chain
   const registry = { address: registryAt(manifest, 'component'), abi: componentRegistryAbi } as const
   const args = [proposed.componentId] as const
-  const [listed, component, found, feedIds, holder, mostEql] = await Promise.all([
+  const [listed, component, found, holder] = await Promise.all([
     withStanding(chain, proposed),
     client.readContract({ ...registry, functionName: 'componentOf', args }),
     client.readContract({ ...registry, functionName: 'caseOf', args }),
-    client.readContract({ ...registry, functionName: 'feedsOf', args }),
     client.readContract({
       ...{ ...registry, functionName: 'holderOf' },
       args: [componentKinds.indexOf(proposed.kind), proposed.contentHash],
     } as const),
-    client.readContract({ ...registry, functionName: 'mostEqlOf', args }),
   ])
-  // EQL 4 is what a feed without a cap has.
-  const feeds = await Promise.all(
-    feedIds.map(async feedId => {
-      const cap = await client.readContract({
-        ...{ address: capsRegistryOf(manifest), abi: evidenceRegistryAbi, functionName: 'capOf' },
-        args: [feedId],
-      } as const)
-      return { feedId, cap, inLine: cap === mostEql }
-    }),
-  )
   const { openedAt, suspendedUntil, nextUrgentAt, answered, state } = found
   return {
     ...listed,
@@ -210,9 +231,9 @@ export async function viewComponent(chain: ChainReader, proposed: Proposed): Pro
     certifier: someone(component.certifier),
     certifiedAt: component.certifiedAt,
     holdsContent: holder === proposed.componentId,
-    mostEql,
+    mostEql: levelInForce(listed),
     case: openedAt ? { state: caseStates[state] ?? 'closed', answered, openedAt, suspendedUntil, nextUrgentAt } : null,
-    feeds,
+    feeds: await listLinkedFeeds(chain, listed),
     history: await historyOf(chain, proposed.componentId),
   }
 }
@@ -223,7 +244,7 @@ async function historyOf(chain: ChainReader, componentId: Hex): Promise<Componen
   const { client, manifest } = chain
   const timeOf = blockTimes(chain)
   const logs = await readEvents(client, {
-    ...{ address: registryAt(manifest, 'component'), abi: componentRegistryAbi },
+    ...{ address: registryAt(manifest, 'component'), abi: [...componentRegistryAbi, ...cappingRegistryAbi] },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
   } as const)
   const own = logs.filter(({ args }) => 'componentId' in args && args.componentId === componentId)

@@ -2,10 +2,9 @@
 
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
-import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { capsRegistryOf } from '@nexus/chain/generations'
 import { componentStatuses } from '@nexus/chain/states'
-import { DAY } from '@nexus/kit/time'
+import { hasCappingRegistry } from '@nexus/evidence/recall/stops'
+import { amountValue } from '@nexus/kit/message'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, isAddressEqual } from 'viem'
@@ -15,13 +14,10 @@ import { componentRegistry, listSubmissions } from '../nips/read.ts'
 import { say } from '../nvm/messages.ts'
 import { pickEvents } from '../nvm/pick-events.ts'
 import { isProposed, type Queue } from '../nvm/standing.ts'
-import { answerCase, decideCase, enforceStanding, renewCertificate } from './actions.ts'
-import { DECISION_SECONDS, describeCase } from './case.ts'
-import { caseStates } from './component.ts'
+import { answerCase, decideCase, enforceStanding, protectCovers, renewCertificate } from './actions.ts'
+import { DECISION_SECONDS, describeCase, RENEWAL_SECONDS } from './case.ts'
+import { caseStates, findComponent, listComponents, listLinkedFeeds, withStanding } from './component.ts'
 import { versionText } from './version.ts'
-
-/** A ratification can take 18 days, and needs its assessment 14 days before. */
-const RENEWAL_SECONDS = 60 * DAY
 
 const answer: DutyKind = { name: 'nvm.answerCase', role: 'party', action: answerCase }
 const decide: DutyKind = { name: 'nvm.decideCase', role: 'seat', action: decideCase, hasOwnForm: true }
@@ -29,7 +25,8 @@ const renew: DutyKind = { name: 'nvm.renewCertificate', role: 'seat', action: re
 const ratify: DutyKind = { name: 'nvm.ratifyNips', role: 'seat', action: ratifyNips }
 const enforce: DutyKind = { name: 'nvm.enforceStanding', role: 'seat', action: enforceStanding }
 const restore: DutyKind = { name: 'nvm.restoreStanding', role: 'party', action: enforceStanding }
-export const componentKindsOfDuty = [answer, decide, renew, ratify, enforce, restore]
+const protect: DutyKind = { name: 'nvm.protectCovers', role: 'seat', action: protectCovers }
+export const componentKindsOfDuty = [answer, decide, renew, ratify, enforce, restore, protect]
 
 /** What the events tell of a component. Times are unix seconds, or 0. */
 interface Known {
@@ -43,6 +40,7 @@ interface Known {
   /** No case of it lasts longer. */
   caseEndsAt: number
   hasFeeds: boolean
+  isRenewed: boolean
 }
 
 const abi = pickEvents(componentRegistryAbi, [
@@ -63,10 +61,11 @@ async function listKnown({ chain, account }: DutyContext): Promise<Known[]> {
     const { lineageId, publisher, release } = first.args
     const isPublisher = isAddressEqual(publisher, account)
     const name = `${release.name}@${versionText(release.version)}`
-    const start = { isOwn: isPublisher, expiresAt: 0, caseEndsAt: 0, hasFeeds: false }
+    const start = { isOwn: isPublisher, expiresAt: 0, caseEndsAt: 0, hasFeeds: false, isRenewed: false }
     const known: Known = { componentId, lineageId, version: release.version, name, ...start }
     for (const { eventName, args } of later) {
       if (eventName === 'MaintainerNamed') known.isOwn = isPublisher || isAddressEqual(args.maintainer, account)
+      if (eventName === 'ComponentCertified') known.isRenewed = known.expiresAt > 0
       if (eventName === 'ComponentCertified') known.expiresAt = args.expiresAt
       if (eventName === 'CaseOpened') known.caseEndsAt = args.answerBy + DECISION_SECONDS
       if (eventName === 'ComponentSuspended') known.caseEndsAt = Math.max(known.caseEndsAt, args.suspendedUntil)
@@ -110,24 +109,36 @@ async function findCaseDuties({ chain, now }: DutyContext, known: Known, queue: 
   return duties
 }
 
-/** Time changes the standing of a model, and no transaction tells its feeds. */
+/** A suspension ends by time, and a registry before 0.6.0 then keeps the caps of its feeds. */
 async function findFeedDuties({ chain }: DutyContext, known: Known): Promise<Duty[]> {
-  const { client, manifest } = chain
   const component = known.componentId
-  const about = { ...componentRegistry(chain), args: [component] } as const
-  const [level, feeds] = await Promise.all([
-    client.readContract({ ...about, functionName: 'mostEqlOf' }),
-    client.readContract({ ...about, functionName: 'feedsOf' }),
-  ])
-  const registry = { address: capsRegistryOf(manifest), abi: evidenceRegistryAbi } as const
-  const caps = await Promise.all(
-    feeds.map(id => client.readContract({ ...registry, functionName: 'capOf', args: [id] })),
-  )
-  if (caps.every(cap => cap === level)) return []
+  const model = await withStanding(chain, await findComponent(chain, component))
+  if ((await listLinkedFeeds(chain, model)).every(({ inLine }) => inLine)) return []
   const texts = { task: say('enforceCall', { component }), ifSilent: say('enforceAbout') }
-  return [
-    toDuty(known.isOwn ? restore : enforce, `${component}-${level}`, { ...factsOf(known), ...texts, deadline: null }),
-  ]
+  const facts = { ...factsOf(known), ...texts, deadline: null }
+  return [toDuty(known.isOwn ? restore : enforce, `${component}-${model.eql}`, facts)]
+}
+
+/** Each model whose certificate leaves sold covers exposed is one duty, because one certificate protects all of them. */
+async function findProtectionDuties({ chain, now }: DutyContext, all: readonly Known[], queue: Queue): Promise<Duty[]> {
+  const free = all.filter(one => one.expiresAt > 0 && !isUnderVote(queue, one))
+  if (free.length === 0 || !(await hasCappingRegistry(chain))) return []
+  const { findProtection, listOpenCovers, sumCovers } = await import('./exposure.ts')
+  const [covers, components] = await Promise.all([listOpenCovers(chain), listComponents(chain)])
+  return free.flatMap(known => {
+    const model = components.find(({ componentId }) => componentId === known.componentId)
+    // A suspension is a duty of its own, whose page says what it refunds.
+    const protection = model && model.status !== 'suspended' && findProtection(covers, model, now)
+    if (!protection) return []
+    const amounts = sumCovers(protection.covers).map(({ openAssets, asset }) => amountValue(openAssets, asset))
+    const amount = amounts.reduce((first, next) => say('andAmount', { first, next }))
+    return toDuty(protect, `${known.componentId}-${known.expiresAt}`, {
+      ...factsOf(known),
+      task: say('protectTask', { component: known.componentId }),
+      ifSilent: say('protectSilent', { count: protection.covers.length, amount }),
+      deadline: now < protection.exposedFrom ? protection.exposedFrom : null,
+    })
+  })
 }
 
 async function isCertified(chain: ChainReader, { componentId }: Known): Promise<boolean> {
@@ -180,12 +191,18 @@ export async function findComponentDuties(context: DutyContext, queue: Queue | n
     .filter(({ isOwn }) => queue || isOwn)
     .flatMap(one => {
       const item = `component ${one.componentId}`
-      const hasAged = one.hasFeeds && (one.caseEndsAt > 0 || one.expiresAt <= now)
+      const mayBeCapped = one.hasFeeds && (one.caseEndsAt > 0 || one.isRenewed)
       return [
         now < one.caseEndsAt ? readItem(item, () => findCaseDuties(context, one, queue)) : undefined,
-        hasAged ? readItem(item, () => findFeedDuties(context, one)) : undefined,
+        mayBeCapped ? readItem(item, () => findFeedDuties(context, one)) : undefined,
       ]
     })
-  const lists = await Promise.all([...found, queue ? findRenewalDuties(context, all, queue) : undefined])
+  const ofSeats = queue
+    ? [
+        findRenewalDuties(context, all, queue),
+        readItem('the sold covers', () => findProtectionDuties(context, all, queue)),
+      ]
+    : []
+  const lists = await Promise.all([...found, ...ofSeats])
   return lists.flatMap(duties => duties ?? [])
 }

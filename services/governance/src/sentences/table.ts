@@ -215,6 +215,8 @@ const table: Readonly<Record<string, Entries>> = {
     confirm: 'suspend',
     dismiss: 'dismiss',
     delist: 'delist',
+    stopFeeds: ({ arg }) => ({ key: 'stopFeeds', values: { feeds: arg<Hex[]>('feedIds').join(', ') } }),
+    resumeFeeds: ({ arg }) => ({ key: 'resumeFeeds', values: { feeds: arg<Hex[]>('feedIds').join(', ') } }),
     enforce: 'enforce',
     enforceComponent: 'enforce',
   },

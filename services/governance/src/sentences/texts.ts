@@ -88,6 +88,8 @@ export const callSentences = {
   suspend: 'suspend the certificate of {component} for 90 days',
   dismiss: 'close the case against {component}, and lift its suspension',
   delist: 'delist {component}, so that no rail can use it',
+  stopFeeds: 'stop the evidence of these feeds, so that their open covers are refunded instead of paid: {feeds}',
+  resumeFeeds: 'let operators sign evidence of these feeds again: {feeds}',
   enforce: 'apply the present standing of a component to new evidence and sales, as anyone can',
   addIssuer: 'let {issuer} issue credentials in the field {field}, which can add votes and qualify arbiters',
   addArbiterIssuer:

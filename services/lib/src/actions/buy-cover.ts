@@ -44,6 +44,8 @@ export type BuyCoverErrorCode =
   | 'feed-capped'
   | 'never-pays'
   | 'pack-suspended'
+  | 'recalled'
+  | 'weak-certificate'
   | 'author-unpaid'
   | 'member-absent'
   | 'before-notice'

@@ -65,6 +65,8 @@ export type OpenPoolErrorCode =
   | 'too-late'
   | 'not-measured'
   | 'feed-capped'
+  | 'recalled'
+  | 'weak-certificate'
   | 'never-pays'
   | 'trigger-unreachable'
   | 'index-known'

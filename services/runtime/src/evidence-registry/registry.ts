@@ -65,7 +65,7 @@ export interface Registry {
   isStopped(): Promise<boolean>
   /** The highest level of new reports of a feed, from the chain itself; 4 is no cap. */
   capOf(feedId: Hex): Promise<number>
-  /** The component whose standing caps a feed; undefined for one that is linked to none, or without a registry of components. */
+  /** The model that a feed is linked to; undefined for one that is linked to none, or without a registry of components. */
   modelOf(feedId: Hex): Promise<Hex | undefined>
   /** By the chain's clock, now. */
   stateOf(aepId: Hex): Promise<AnchorState>
@@ -88,8 +88,6 @@ export interface RegistryOptions {
   address: Hex
   /** Of components. */
   components?: Hex | undefined
-  /** Another registry whose caps count too. */
-  capsRegistry?: Hex | undefined
   fromBlock: number
   /** Told of events that an endpoint lost. */
   log?: ServiceLog | undefined
@@ -145,7 +143,7 @@ export async function readStates(chain: Chain, head: Head, address: Hex, aepIds:
 export function createRegistry(
   chain: Chain,
   store: Store,
-  { address, components, capsRegistry = address, fromBlock, log }: RegistryOptions,
+  { address, components, fromBlock, log }: RegistryOptions,
 ): Registry {
   const { client } = chain
   let head: Head | undefined
@@ -267,13 +265,10 @@ export function createRegistry(
       )
       return (head ?? (await headOf(chain))).timestamp < until
     },
-    async capOf(feedId) {
-      const call = { abi: evidenceRegistryAbi, functionName: 'capOf', args: [feedId] } as const
-      const caps = [...new Set([address, capsRegistry])].map(one =>
-        readChain(() => client.readContract({ ...call, address: one })),
-      )
-      return Math.min(...(await Promise.all(caps)))
-    },
+    capOf: feedId =>
+      readChain(() =>
+        client.readContract({ address, abi: evidenceRegistryAbi, functionName: 'capOf', args: [feedId] }),
+      ),
     async modelOf(feedId) {
       if (components === undefined) return undefined
       const found = await readChain(() =>

@@ -63,7 +63,7 @@ describe('sector packs and the registry (long)', () => {
   after(() => Promise.all([world?.stop(), web?.close()]))
   const network = () => ({ client: world.rpc.client, manifest: world.manifest })
   const certify = (name: string, until = '2027-12-31') =>
-    world.act(governor, 'registry', 'certify', name, ...`--cl 2 --eql 1 --expires ${until} --reason ok`.split(' '))
+    world.act(governor, 'registry', 'certify', name, ...`--cl 1 --eql 1 --expires ${until} --reason ok`.split(' '))
   const problemOf = (work: Promise<unknown>) =>
     work.then(
       () => 'none',

@@ -129,7 +129,7 @@ async function openPackPools(world: RecordsWorld, url: string): Promise<[Hex, He
   await world.act(author, 'pack', 'publish', file('www/lakes.zip'), '--uri', `${url}/lakes.zip`)
   await world.act(
     governor,
-    ...'registry certify lakes@1.0.0 --cl 2 --eql 1 --expires 2027-12-31 --reason ok'.split(' '),
+    ...'registry certify lakes@1.0.0 --cl 1 --eql 1 --expires 2027-12-31 --reason ok'.split(' '),
   )
   const design = ['gauge=north', '--season', '06-01..06-30', '--limit', '1000 USD', '--pays', '4 m: 0 %, 3 m: 100 %']
   const sale = `--year 2027 --asset nxUSD --manager ${insurer.address} --starts-at ${STARTS_AT} --complaint-bond 0`
@@ -185,7 +185,7 @@ export async function openMarket() {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const cap = async (name: Case['offer'], maxEql: number) =>
     rpc.send(governor, { ...registry, functionName: 'capFeed', args: [await feed(name), maxEql] })
-  await cap('sound', 2)
+  await cap('sound', 3)
   await cap('capped', 1)
   await world.clock.moveTo(seconds('2027-01-03'))
   // A quorum has bonded 50,000.

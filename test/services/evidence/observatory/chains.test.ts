@@ -46,6 +46,7 @@ describe('an observatory for two chains', () => {
         storeDir: path.join(folder, 'packs'),
       })
       const deps: WorkDeps = {
+        readCap: chain.readCap,
         ...{ clock: time.clock, log: silentLog, state: openState(store), registry: chain.registry, transport, others },
         config: {
           relayers: [`http://relayer-of-${place}`],

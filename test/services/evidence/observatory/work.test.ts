@@ -58,6 +58,7 @@ describe('an observatory at work on a job', () => {
     log: silentLog,
     state: openState(store),
     registry: registry.registry,
+    readCap: registry.readCap,
     transport: {
       async request(outgoing) {
         sent.push(outgoing)
@@ -152,8 +153,8 @@ describe('an observatory at work on a job', () => {
     await pass()
     const unasked = () => expect.fail('the chain was asked')
     time.pass(600_000)
-    const offline = { ...registry.registry, latestSequence: unasked, capOf: unasked }
-    expect((await work({ ...deps(), registry: offline }, job)).kind).to.equal('source-failed')
+    const offline = { ...registry.registry, latestSequence: unasked }
+    expect((await work({ ...deps(), registry: offline, readCap: unasked }, job)).kind).to.equal('source-failed')
     produced = published
     registry.fake.latest = 4
     time.pass(600_000)

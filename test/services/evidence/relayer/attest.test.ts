@@ -52,6 +52,7 @@ describe('an operator that a peer asks to attest', () => {
         clock: manualClock().clock,
         state: parts.state,
         registry: registry.registry,
+        readCap: registry.readCap,
         domain,
         operator: me.address,
         privateKey: me.privateKey,
@@ -154,8 +155,7 @@ describe('an operator that a peer asks to attest', () => {
       expect(details).to.deep.equal({ feedId, componentId: model ?? null, eql, mostEql: cap })
       expect(message)
         .to.contain(model ?? 'not known')
-        .and.to.contain(`level ${cap} `)
-        .and.to.contain(`level ${eql} `)
+        .and.to.contain(`capped at level ${cap}, the pack has level ${eql}`)
       expect(parts.state.receiptSet(reportOver(receipts).receiptsRoot)).to.equal(undefined)
     }
     registry.fake.cap = eql
@@ -164,7 +164,7 @@ describe('an operator that a peer asks to attest', () => {
 
   it('does not sign while the chain cannot say what the cap is', async () => {
     accept()
-    registry.registry.capOf = async () => {
+    registry.readCap = async () => {
       throw tryAgainError('chain-unavailable', 'no endpoint answers')
     }
     expect((await refused(reportOver(receipts))).code).to.equal('chain-unavailable')

@@ -407,18 +407,19 @@ describe('seven relayers (long)', () => {
       await start()
     })
 
-    it('anchor at its level while it is certified', async () => {
-      expect(await capOfFeed()).to.equal(3)
+    const asGovernor = (functionName: string, subject: unknown) =>
+      cluster.rpc.send(governor, { ...components(), functionName, args: [subject, reasonHash] })
+
+    it('go on anchoring at its level', async () => {
+      await asGovernor('suspendUrgently', componentId)
+      expect(await capOfFeed()).to.equal(4)
       const pack = await nextPack([1, 5])
       await deliverToAll(pack)
       expect(unpackHeader((await anchored(pack)).header).eql).to.equal(3)
     })
 
-    it('do not sign at its old level from then on, whoever asks, and say which component and which level', async () => {
-      await cluster.rpc.send(governor, {
-        ...{ ...components(), functionName: 'suspendUrgently', args: [componentId, reasonHash] },
-      })
-      expect(await capOfFeed()).to.equal(1)
+    it('do not sign once its feed is stopped, whoever asks, and say which model it runs', async () => {
+      await asGovernor('stopFeeds', [feedId])
       const pack = await nextPack([1, 6])
       await deliverToAll(pack)
       await each(node => outcomeIs(node, pack.aepId, 'signed')) // found right, with a receipt that says so
@@ -428,13 +429,14 @@ describe('seven relayers (long)', () => {
         expect(status).to.equal(409)
         expect(body).to.deep.include({
           code: 'above-cap',
-          details: { feedId, componentId, eql: 3, mostEql: 1 },
+          details: { feedId, componentId, eql: 3, mostEql: 0 },
         })
       }
       await eventually('a leader to have said why it gathers nothing', async () =>
         cluster.nodes.some(
           node =>
-            node.log().includes(pack.aepId) && node.log().includes('not anchored: its feed is capped below its level'),
+            node.log().includes(pack.aepId) &&
+            node.log().includes('not anchored: its feed is stopped, or capped below its level'),
         )
           ? true
           : undefined,
@@ -442,7 +444,7 @@ describe('seven relayers (long)', () => {
       expect(await cluster.anchors(pack.aepId)).to.deep.equal([])
     })
 
-    it('anchor at the level that is left, once their catalogues no longer list the model', async () => {
+    it('do not sign at level 1 either, which the registry would take, until the feed is resumed', async () => {
       const packsDir = path.join(cluster.folder, 'unlisted-packs')
       cpSync(path.join(import.meta.dirname, '../../../../packs'), packsDir, { recursive: true })
       const manifest = path.join(packsDir, 'seismic', 'pack.json')
@@ -457,6 +459,12 @@ describe('seven relayers (long)', () => {
         await node.start()
       })
       await deliverToAll(unlisted)
+      await each(node => outcomeIs(node, unlisted.aepId, 'signed'))
+      const receipts = await receiptsOf(unlisted)
+      for (const node of cluster.nodes)
+        expect((await askToSign(node, unlisted, receipts)).body).to.deep.include({ code: 'above-cap' })
+      expect(await cluster.anchors(unlisted.aepId)).to.deep.equal([])
+      await asGovernor('resumeFeeds', [feedId])
       expect(unpackHeader((await anchored(unlisted)).header).eql).to.equal(1)
     })
   })

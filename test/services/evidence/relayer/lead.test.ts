@@ -43,13 +43,14 @@ describe('an operator whose turn may come', () => {
     const time = manualClock(0)
     const gathered: Hex[] = []
     const verdict: { isRefused?: true } = {}
-    const { registry, fake } = fakeRegistry({ latest })
+    const { registry, readCap, fake } = fakeRegistry({ latest })
     const log: Log = { ...silentLog, warn: (fields: unknown) => void said.push(fields as object) } as Log
     const one = createLeader({
       clock: time.clock,
       log,
       state: { unanchored: () => unanchored },
       registry,
+      readCap,
       sender: { get: key => (state ? ({ key, state } as CallRecord) : undefined) },
       operator: me,
       takeOverMs: TAKE_OVER_MS,

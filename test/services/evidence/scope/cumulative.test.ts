@@ -53,6 +53,7 @@ describe('cumulative readings of a season of eight days', () => {
     let day = 0
     let report: PackReport | undefined
     const deps: WorkDeps = {
+      readCap: async () => 4,
       clock: { ...systemClock, nowMs: () => fake.timestamp * 1_000 },
       log: silentLog,
       state: openState(openStore(':memory:', migrations)),

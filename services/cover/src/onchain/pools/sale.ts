@@ -5,7 +5,8 @@ import { cachedFeedReader } from '@nexus/evidence/onchain/feed'
 import { min } from '@nexus/kit/bigint'
 import { NexusError } from '@nexus/kit/errors'
 import { type Address, type Hex, parseAbi } from 'viem'
-import { findPackSuspension, type PackSuspension, readCoverPacks } from '../../marketplace/sale.ts'
+import { findPackSuspension, type PackSuspension } from '../../marketplace/sale.ts'
+import { isFeedRecalled, readCoverStanding } from '../../recall/standing.ts'
 import { findIndexStop, type IndexSuspension } from '../../sale/check-index.ts'
 import type { FeedReader } from './describe-parts.ts'
 import type { PoolDescription } from './describe-pool.ts'
@@ -21,10 +22,19 @@ const ONE_PPM = 1_000_000n
  * template. `no-committee`: no operators could measure it. `no-seller`: its sponsor has not named a seller. `pack-suspended`: its
  * marketplace pack is not certified now. `author-unpaid`: the pool lacks the share of that pack's author. `paused`: the brake is on.
  * `member-absent`: a rail has not joined its index. `before-notice`: a member could still leave that index.
+ * `recalled`: its model or reader is suspended or delisted, or the seats have stopped its evidence.
  * `sales-ended`: the brake has ended all sales permanently, so the sale is `closed`.
  */
 export type Suspension =
-  'no-consent' | 'delisted' | 'no-committee' | 'no-seller' | 'paused' | 'sales-ended' | PackSuspension | IndexSuspension
+  | 'no-consent'
+  | 'delisted'
+  | 'no-committee'
+  | 'no-seller'
+  | 'paused'
+  | 'sales-ended'
+  | 'recalled'
+  | PackSuspension
+  | IndexSuspension
 
 export interface Sale {
   sale: 'upcoming' | 'on-sale' | 'sold-out' | 'suspended' | 'closed'
@@ -85,8 +95,10 @@ async function findSuspension(network: Readable, offered: Offered): Promise<Stop
   const { pool, cover, subsidy, products } = offered
   const covered = offered.covered ?? (await readCoverParts(network, cover.offer, { version: pool.version, products }))
   const readFeed = offered.readFeed ?? cachedFeedReader(network)
+  const standings = await readCoverStanding(network, covered, readFeed)
+  if (standings.some(isFeedRecalled)) return { suspension: 'recalled' }
   const ofFeeds =
-    (await findPackSuspension(network, await readCoverPacks(network, covered, readFeed), pool.shares)) ??
+    findPackSuspension(standings, pool.shares) ??
     (await findIndexStop(network, covered, readFeed, () => Math.max(pool.readAt, pool.startsAt)))?.code ??
     null
   if (ofFeeds || pool.version === 1) return { suspension: ofFeeds }

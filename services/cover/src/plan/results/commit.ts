@@ -13,7 +13,7 @@ import { buyCall, endCall } from '../../onchain/pools/calls.ts'
 import type { PoolDescription } from '../../onchain/pools/describe-pool.ts'
 import { coverAt, coverIdOf, coverPoolsOf, readOpening } from '../../onchain/pools/read.ts'
 import { checkSale } from '../../sale/check-sale.ts'
-import { findingError, findMeasurementRefusal, type Overrides } from '../../sale/findings.ts'
+import { type Overrides, requireNoRefusal } from '../../sale/findings.ts'
 import { decodeDocument } from '../../terms/offer-document.ts'
 import { findPayee } from './covers.ts'
 import { MONEY_DECIMALS } from './pays.ts'
@@ -102,10 +102,8 @@ export async function planCommitting(
   const isOnSale = ({ period }: Commitment) => pool.state === 'selling' && opensAt < period.from
   const due = lacking.filter(isOnSale)
   if (brake && due.length > 0) throw brakeError(brake)
-  for (const { coverId } of overrides.allowUnmeasured ? [] : due) {
-    const refusal = findMeasurementRefusal((await checkSale(network, { coverId, sumInsuredAssets: null })).findings)
-    if (refusal) throw findingError(refusal)
-  }
+  for (const { coverId } of due)
+    requireNoRefusal((await checkSale(network, { coverId, sumInsuredAssets: null })).findings, overrides)
   const purchases = due.map(({ coverId, period, assets, payee }) => ({
     ...buyCall(network.manifest, coverId, assets, payee),
     label: `commit ${windowText(period)} to ${payee}`,

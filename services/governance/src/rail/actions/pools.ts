@@ -14,14 +14,16 @@ import {
   viewOfferPool,
 } from '@nexus/cover/onchain/pools/read'
 import { readSubsidy } from '@nexus/cover/onchain/pools/subsidy'
+import { isCappedByStanding, levelNeeded } from '@nexus/cover/recall/cap-risk'
+import { readFeed } from '@nexus/evidence/onchain/feed'
 import { inputError } from '@nexus/kit/errors'
 import { encodeFunctionData, type Hex, isAddressEqual, zeroHash } from 'viem'
 import { type Call, encodeCall } from '../../call.ts'
 import type { Rail } from '../../contracts.ts'
 import { type GovernedNetwork, railsOf } from '../../contracts.ts'
-import { componentKinds } from '../../registry/component.ts'
 import { registryAt } from '../../registry/contracts.ts'
 import { publishedFeed } from '../../registry/feed.ts'
+import { readModelOf } from '../../registry/link.ts'
 import { PREMIUM_FEE } from '../budget.ts'
 import { readEndorsements } from '../dealings.ts'
 import type { ActionOf } from './action.ts'
@@ -101,28 +103,23 @@ async function planLink(network: GovernedNetwork, rail: PlannedRail, feedId: Hex
   const registry = { address: registryAt(manifest, 'component'), abi: componentRegistryAbi } as const
   const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
   const specification = await publishedFeed(network, feedId)
-  const codeHash = await client.readContract({ ...registry, functionName: 'codeHashIn', args: [specification] })
-  const model = await client.readContract({
-    ...registry,
-    functionName: 'holderOf',
-    args: [componentKinds.indexOf('model'), codeHash],
-  })
+  const { codeHash, model: standing } = await readModelOf(network, specification)
+  const model = standing?.componentId ?? zeroHash
   const refuse = (why: string) =>
     inputError('model-not-enabled', `the pool pays on feed ${feedId}, ${why}`, { feedId, model })
-  if (model === zeroHash)
+  if (!standing)
     throw refuse(`whose model (code ${codeHash}) is not certified: it must be certified, and then enabled for the rail`)
-  const [inForce, mostEql, linked] = await Promise.all([
+  const [inForce, linked] = await Promise.all([
     client.readContract({ ...book, functionName: 'isPackInForce', args: [rail.timelock, model] }),
-    client.readContract({ ...registry, functionName: 'mostEqlOf', args: [model] }),
     client.readContract({ ...registry, functionName: 'modelOf', args: [feedId] }),
   ])
   if (!inForce && !rail.planned?.models?.includes(model))
     throw refuse(`whose model ${model} the rail has not enabled, or is no longer certified at the rail's level`)
-  // The link limits the feed's reports to this level.
-  if (mostEql < minEql)
-    throw refuse(
-      `whose model is certified for evidence of level ${mostEql}. An offer needs level ${minEql}, so it could never pay`,
-    )
+  // An old registry caps a linked feed at the level of the certificate, and no pack above a cap is anchored.
+  const feed = (await isCappedByStanding(network)) && (await readFeed(network, feedId))
+  const level = feed ? levelNeeded({ feed, minEql }) : minEql
+  if (standing.eql < level)
+    throw refuse(`whose model is certified for evidence of level ${standing.eql}. An offer needs level ${level}`)
   if (linked !== zeroHash) return []
   const data = encodeFunctionData({ ...registry, functionName: 'linkFeed', args: [specification] })
   return [{ to: registry.address, value: 0n, data }]

@@ -107,6 +107,7 @@ export function fakeRegistry(initial: Partial<FakeRegistry> = {}) {
   const head = (): Head => ({ number: 10n, hash: `0x${'00'.repeat(32)}`, timestamp: fake.timestamp, baseFeePerGas: 1n })
   return {
     fake,
+    readCap: async () => fake.cap,
     registry: {
       head,
       async sync() {
@@ -121,7 +122,6 @@ export function fakeRegistry(initial: Partial<FakeRegistry> = {}) {
       anchorsWithin: () => fake.anchors,
       latestSequence: async () => fake.latest,
       isStopped: async () => fake.isStopped,
-      capOf: async () => fake.cap,
       modelOf: async () => fake.model,
       stateOf: async (aepId: Hex) => fake.states.get(aepId) ?? ('final' as const),
     },

@@ -11,7 +11,7 @@ const DECISION = { duties: ['nvm.vote', 'nvm.veto', 'nvm.execute'] } as const
 const PAUSE = { duties: ['nvm.pause'] } as const
 const CASE = { duties: ['nvm.answerCase', 'nvm.decideCase'] } as const
 const SUSPENSION = { duties: ['nvm.decideCase', 'nvm.enforceStanding', 'nvm.restoreStanding'] } as const
-const CERTIFICATE = { duties: ['nvm.renewCertificate', 'nvm.ratifyNips', 'nvm.enforceStanding'] } as const
+const CERTIFICATE = { duties: ['nvm.renewCertificate', 'nvm.ratifyNips', 'nvm.protectCovers'] } as const
 const REPLACEMENT = { duties: ['nvm.keepSeat', 'nvm.checkReplacement', 'nvm.completeReplacement'] } as const
 const SUCCESSOR = { harmless: 'A successor gets its full vote after a year. The replacement itself was a duty.' }
 
