@@ -30,7 +30,7 @@ import { deliver } from '../services/evidence/relayer/support/cluster.ts'
 import { sealed } from '../services/evidence/relayer/support/parts.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
 
-const NODES = ['v3', 'v4', 'v5', 'v6', 'v7', 'v8', 'today'] as const
+const NODES = ['v3', 'v4', 'v5', 'v6', 'v7', 'v8', 'v9', 'today'] as const
 const MEMBERS = ['v1', 'v2', ...NODES] as const
 type Member = (typeof MEMBERS)[number]
 
@@ -43,6 +43,7 @@ const FOLDERS = {
   v6: 'v6/relayer',
   v7: 'v7/relayer',
   v8: 'v8/relayer',
+  v9: 'v9/relayer',
   today: 'today/relayer',
 }
 const OTHER_CONFIGS = [
@@ -52,6 +53,7 @@ const OTHER_CONFIGS = [
   'v6/node.json',
   'v7/node.json',
   'v8/node.json',
+  'v9/node.json',
   'v3/keeper/keeper.json',
   'run/observatory/observatory.json',
 ]
@@ -60,7 +62,7 @@ const JANUARY = seconds('2012-01-01')
 
 /**
  * On the network of the first release, with one of its operators. The others were made by their own release's commands. The third runs a
- * node, with a keeper and the first release's observatory. The quorum of nine is seven, so a pack that is anchored while two members are down
+ * node, with a keeper and the first release's observatory. The quorum of ten is eight, so a pack that is anchored while two members are down
  * needs all the others.
  */
 describe('a committee with an operator of each release', function () {
@@ -169,7 +171,7 @@ describe('a committee with an operator of each release', function () {
       address: manifest.registry,
       abi: evidenceRegistryAbi,
       functionName: 'announceConfiguration',
-      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 7, activeFrom],
+      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 8, activeFrom],
     })
     await clock.moveTo(activeFrom)
     const mining = keepMining(rpc, 1_000)
@@ -222,7 +224,7 @@ describe('a committee with an operator of each release', function () {
     expect(await paymentsAfter(1, due.length)).to.deep.equal(due)
   })
 
-  it("anchors with the first three releases, the sixth to the eighth, and today's", () => anchorWithout('v4', 'v5'))
+  it("anchors with the first three releases, the sixth to the ninth, and today's", () => anchorWithout('v4', 'v5'))
 
   it('anchors without the third and the sixth release', () => anchorWithout('v3', 'v6'))
 
@@ -241,6 +243,8 @@ describe('a committee with an operator of each release', function () {
   it("anchors while the seventh's node is upgraded", () => upgrade('v7', 'v6'))
 
   it("anchors while the eighth's node is upgraded", () => upgrade('v8', 'v7'))
+
+  it("anchors while the ninth's node is upgraded", () => upgrade('v9', 'v8'))
 
   it('anchors with only the upgraded operators', () => anchorWithout('today', 'v2'))
 

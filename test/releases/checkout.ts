@@ -10,6 +10,7 @@ export const commits = {
   v6: '18410996',
   v7: '9a1426f7',
   v8: '2b9f995ca',
+  v9: 'd07443fe7',
 } as const
 
 /** Skips the tests of a hook's suite in a clone that lacks a commit. */

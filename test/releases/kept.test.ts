@@ -21,7 +21,7 @@ async function runOnce(workplace: Workplace, line: string, files: Files): Promis
   return backtests.get(key)
 }
 
-/** Follows the changelog's step for these records, whose terms are in a Windows code page: it saves their files as UTF-8. */
+/** Follows the changelog's step for the records before v9, whose terms are in a Windows code page: it saves their files as UTF-8. */
 const asUtf8 = (files: Files): Files =>
   Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text).toString('latin1')]))
 
@@ -49,7 +49,9 @@ for (const release of releases)
     if (hasRecord(release, 'chain'))
       it('commands say the same of their chain (long)', async () => {
         const kept = readRecord<Kept>(release, 'chain')
-        await onChain(release, asUtf8(kept.files), (cwd, env) => replay(release, { run: nexus, cwd, env }, kept))
+        await onChain(release, release.version < 9 ? asUtf8(kept.files) : kept.files, (cwd, env) =>
+          replay(release, { run: nexus, cwd, env }, kept),
+        )
       })
   })
 

@@ -66,7 +66,7 @@ export async function recordChain(release: Release, root: string): Promise<void>
     offers: [{ terms: 'sold.json', premiumPercent: 3 }],
   }
   const terms = stored('terms/hualien-earthquake.json').replace(/"(20\d\d)-/g, (_, year) => `"${Number(year) + 2}-`)
-  const files = { 'pool.json': JSON.stringify(pool), 'sold.json': terms }
+  const files = { 'pool.json': JSON.stringify(pool), 'sold.json': Buffer.from(terms).toString('latin1') }
   const results = await onChain(release, files, (cwd, env) =>
     runAll({ run, cwd, env }, withChain(JSON.parse(stored('outcome.json')))),
   )
