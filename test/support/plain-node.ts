@@ -25,6 +25,8 @@ export interface PlainNodeOptions {
   /** Time of the first block, in unix seconds (default: now). */
   startsAt?: number
   chainId?: number
+  /** Default: any free one. */
+  port?: number
   /** Rules of an older Ethereum. */
   hardfork?: 'shanghai' | 'cancun' | 'prague'
   /** It keeps the state of only so many blocks, as a full node does (default: 36,000). */
@@ -37,7 +39,7 @@ export interface PlainNodeOptions {
 
 /** A node as public ones are: it has no accounts of its own, takes only signed transactions, and makes a block every few seconds. */
 export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNode> {
-  const { rich, blockTime, startsAt, chainId = 31_337, hardfork, stateBlocks } = options
+  const { rich, blockTime, startsAt, chainId = 31_337, port = 0, hardfork, stateBlocks } = options
   const genesis = {
     config: { chainId },
     difficulty: '0x0',
@@ -46,7 +48,7 @@ export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNo
     alloc: Object.fromEntries(rich.map(account => [account.slice(2), { balance: `0x${(10n ** 21n).toString(16)}` }])),
   }
   const state = options.state ? gunzipSync(Buffer.from(`${options.state}`.slice(2), 'hex')) : JSON.stringify(genesis)
-  const args = ['--accounts', '0', options.state ? '--load-state' : '--init', 'genesis.json', '--port', '0']
+  const args = ['--accounts', '0', options.state ? '--load-state' : '--init', 'genesis.json', '--port', `${port}`]
   args.push('--block-time', String(blockTime), '--chain-id', String(chainId))
   if (options.finalityBlocks) args.push('--slots-in-an-epoch', String(options.finalityBlocks / 2))
   if (hardfork) args.push('--hardfork', hardfork)

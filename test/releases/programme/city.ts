@@ -24,6 +24,16 @@ export async function openRail(user: User): Promise<void> {
   await user.set('TREASURY', /"treasury": *"(0x\w{40})"/, await user.type('nexus rail show --json'))
 }
 
+/** The rail's endorsement of its pool has linked the pool's feed to a certified model. */
+export async function findLinkedModel(user: User): Promise<void> {
+  const model = await user.set(
+    'MODEL',
+    /^certified .* (0x\w{64})$/m,
+    await user.type('nexus registry list --kind model'),
+  )
+  await user.type(`nexus registry show ${model} | grep 'capped at level'`)
+}
+
 export async function insureCity(user: User): Promise<void> {
   await user.type('nexus clock 2027-03-02')
   await user.type(

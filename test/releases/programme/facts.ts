@@ -33,6 +33,8 @@ const REPORTS = [
   'rail show',
   'residents show $REGISTER',
   'round show $CITY_ROUND',
+  'registry show $MODEL',
+  'fiat import south-typed.csv --cooperative south --template pawapay --consent form --by officer --dry-run',
 ]
 
 /** Long fields that repeat others, or the files in the folder. */
@@ -40,17 +42,18 @@ const LEFT_OUT = ['pool', 'parts', 'calls', 'outlook', 'untrusted', 'untrustedDo
 
 const parseReport = (json: string): unknown =>
   JSON.parse(json, (field, value) => (LEFT_OUT.includes(field) ? undefined : value))
-const isPromised = (value: unknown, field: string) => field === 'name' || !`${value}`.includes(' ')
+/** Sentences and paths are not promised. */
+const isPromised = (value: unknown, field: string) => field === 'name' || !/ |^\//.test(`${value}`)
 
-/** Runs commands that only read, twice, an hour apart. */
-export async function readReports(user: User, lines: readonly string[]): Promise<Reports> {
+/** Runs commands that only read, twice. @param between is typed between the two rounds */
+export async function readReports(user: User, lines: readonly string[], between = 'nexus clock +1h'): Promise<Reports> {
   const readAll = async () => {
     const reports: Record<string, unknown> = {}
     for (const line of lines) reports[line] = parseReport(await user.type(`nexus ${line} --json 2>/dev/null`))
     return reports
   }
   const first = await readAll()
-  await user.type('nexus clock +1h')
+  await user.type(between)
   const second = await readAll()
   const variables = [...user.read('.shell').matchAll(/^(\w+)=([\w/-]+)$/gm)]
   return {

@@ -13,13 +13,15 @@ import { unpackFolder } from './archive.ts'
 import type { Facts, Reports } from './facts.ts'
 import { archiveOf, factsOf, type Part } from './files.ts'
 import { claimPorts, NODE_PORT, SITE_HOST } from './ports.ts'
+import { hasSecondChain, openSecondChain, type SecondChain } from './second-chain.ts'
 
 const main = fileURLToPath(new URL('../../../services/cli/src/main.ts', import.meta.url))
 const hasEnded = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null
 
-/** Unpacks it into a temporary folder, and starts its world. The node is still stopped, as the user left it. */
+/** Unpacks it into a temporary folder, and starts its world and the chain of its mirror, if it has them. The node is still stopped, as the user left it. */
 export async function openPart<Known extends Reports>(release: Release, part: Part) {
-  await claimPorts()
+  const hasWorld = part !== 'ledger'
+  if (hasWorld) await claimPorts()
   const facts = recorded<Known>(release, factsOf(part))
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-programme-'))
   const read = (name: string) => readFileSync(path.join(folder, name), 'utf8')
@@ -31,6 +33,7 @@ export async function openPart<Known extends Reports>(release: Release, part: Pa
     ...facts.ids,
   }
   const children: ChildProcess[] = []
+  let second: SecondChain | undefined
 
   async function start(name: string, args: string[], isReady: () => Promise<boolean> | boolean): Promise<void> {
     const log = openSync(path.join(folder, `${name}.log`), 'w')
@@ -55,17 +58,25 @@ export async function openPart<Known extends Reports>(release: Release, part: Pa
   /** Stops node and world, and deletes the folder. */
   async function close(): Promise<void> {
     while (children.length > 0) await stopLast()
+    await second?.stop()
     rmSync(folder, { recursive: true, force: true })
   }
 
-  try {
-    unpackFolder(path.join(release.folder, archiveOf(part)), folder)
+  async function startWorld(): Promise<void> {
     await start('world', ['up', '--world'], () => read('world.log').includes('The practice world is ready'))
     const shell = execFileSync('bash', ['-c', '. world/env.sh; [ -f people.sh ] && . ./people.sh; env'], {
       cwd: folder,
       env,
     })
     for (const [, name = '', value] of `${shell}`.matchAll(/^(\w+)=(.*)$/gm)) env[name] = value
+    if (hasSecondChain(folder)) second = await openSecondChain(folder)
+    await second?.mine()
+  }
+
+  try {
+    unpackFolder(path.join(release.folder, archiveOf(part)), folder)
+    if (hasWorld) await startWorld()
+    else env['NEXUS_HOME'] = path.join(folder, 'home')
   } catch (error) {
     await close()
     throw error
@@ -78,6 +89,8 @@ export async function openPart<Known extends Reports>(release: Release, part: Pa
     folder,
     env,
     read,
+    /** The chain of its mirror. */
+    second,
     /** Fills in the shell's variables. */
     expand,
     /** Runs a command line of `nexus` with `--json`. @param signer a name such as OFFICER @throws if it fails */

@@ -1,5 +1,5 @@
 /** What the user does from January to mid-June 2027. The chain's clock only moves forward, so programme and city take turns. */
-import { acceptProjects, beginVotes, insureCity, openRail } from './city.ts'
+import { acceptProjects, beginVotes, findLinkedModel, insureCity, openRail } from './city.ts'
 import { interruptPayments, payFromSpreadsheet } from './payments.ts'
 import { paySowing, sellCovers, settlePhases } from './season.ts'
 import type { User } from './user.ts'
@@ -35,6 +35,7 @@ export async function reachMidSeason(user: User): Promise<string> {
   await paySowing(user)
   await settlePhases(user, '2027-06-09', 6)
   await user.set('PAYOUT', /paid in (0x\w+)/, await user.type('nexus pool audit $POOL'))
+  await findLinkedModel(user)
   await beginVotes(user)
   const sales = await user.type('nexus fiat sales --json 2>/dev/null')
   await interruptPayments(user)

@@ -109,6 +109,12 @@ export async function openUser(checkout: string, work: string, part: Part) {
     },
     /** Types one section, after a change of its text. */
     followEdited,
+    /** Takes steps that no page has. They are written as the guide's. */
+    perform: (name: string, steps: string) =>
+      once(`perform ${name}`, () => {
+        write(`.${name}.md`, steps)
+        return reader.follow(at(`.${name}.md`))
+      }),
     /** The world starts again with the next step. So does the site, from which commands read the lists of runs. */
     async stopNode(): Promise<void> {
       await reader.close()
