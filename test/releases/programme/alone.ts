@@ -30,7 +30,7 @@ export async function postMatch(user: User): Promise<Reports> {
 }
 
 /**
- * A network of one feed on the user's own API, with a mirror. Two periods are recorded, and the next is signed and can still be disputed.
+ * A network of one feed on the user's own API, with a mirror. Two periods are recorded, and the next two are signed and can still be disputed.
  * The mirror has the first period. The second is in the outbox, and the bridge has not delivered it.
  */
 export async function mirrorFeed(user: User): Promise<Reports> {
