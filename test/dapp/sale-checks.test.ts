@@ -27,6 +27,7 @@ const WORDS: Partial<Record<FindingCode, string>> = {
   'no-waiting-period': 'This cover has no waiting period',
   'plans-exceed-bonds': 'could make all plans together pay 50,030',
   'author-unpaid': 'does not pay the author',
+  recalled: 'the seats have recalled the code',
   'pack-suspended': 'its pack is suspended',
 }
 

@@ -18,6 +18,7 @@ export interface Case {
     | 'negative'
     | 'unreachable'
     | 'brief'
+    | 'heat'
   finding: FindingCode | null
   refusedBy: 'nobody' | 'all'
 }
@@ -50,4 +51,5 @@ export const saleCases: Case[] = [
   { name: 'a plan beyond the bonds', offer: 'plan', finding: 'plans-exceed-bonds', refusedBy: 'all' },
   { name: "a pool without the author's share", offer: 'unpaid', finding: 'author-unpaid', refusedBy: 'all' },
   { name: 'a suspended pack', offer: 'lake', finding: 'pack-suspended', refusedBy: 'all' },
+  { name: 'a suspended model, whose feed nobody linked', offer: 'heat', finding: 'recalled', refusedBy: 'all' },
 ]

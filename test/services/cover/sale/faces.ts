@@ -33,6 +33,8 @@ const WORDS: Record<FindingCode, RegExp> = {
   'plans-exceed-bonds': /could make plans pay/,
   'bonds-sponsored': /other accounts paid their bonds|others paid the bonds/,
   'author-unpaid': /does not pay the author|author-unpaid/,
+  recalled: /its model is suspended|recalled/,
+  'weak-certificate': /is certified for level|the certificate of its model/,
   'pack-suspended': /pack is suspended|pack-suspended/,
 }
 export const findingsNamed = (text: string) =>

@@ -59,7 +59,7 @@ function planTerms() {
 const payingUnder = (x: string, below: string) =>
   rainTerms('kisumu', { formula: { rounding: 'down', knots: [{ x, below, at: '0 %', above: '0 %' }] } })
 
-function elevenHotDays() {
+function hotDays(x: string) {
   const terms = rainTerms('kisumu')
   const { id: model, version: modelVersion } = catalogue.model('hot-days')
   const source = { ...terms.feed.source, adapter: 'temperature-csv' }
@@ -67,7 +67,7 @@ function elevenHotDays() {
     ...terms,
     feed: { ...terms.feed, model, modelVersion, params: { atLeast: '35' }, decimals: 0, source },
     xDecimals: 0,
-    formula: { rounding: 'down', knots: [{ x: '11', below: '0 %', at: '100 %', above: '100 %' }] },
+    formula: { rounding: 'down', knots: [{ x, below: '0 %', at: '100 %', above: '100 %' }] },
   }
 }
 
@@ -81,11 +81,12 @@ const OFFERS: Partial<Record<Case['offer'], object>> = {
   brief: { terms: rainTerms('siaya', { waitingSeconds: 14 }) },
   empty: { terms: payingUnder('20 mm', '0 %') },
   negative: { terms: payingUnder('0 mm', '100 %') },
-  unreachable: { terms: elevenHotDays() },
+  unreachable: { terms: hotDays('11') },
+  heat: { terms: hotDays('5') },
   plan: { terms: planTerms() },
   late: { terms: rainTerms('kisumu', { waitingSeconds: 200 * DAY }) },
 }
-const ON_SALE = ['sound', 'unread', 'capped', 'basket', 'patchy', 'instant', 'plan', 'empty'] as const
+const ON_SALE = ['sound', 'unread', 'capped', 'basket', 'patchy', 'instant', 'plan', 'empty', 'heat'] as const
 
 /** A pool file. Each cover costs 5 %. */
 export function poolWith(names: readonly Case['offer'][], startsAt: string) {
@@ -192,6 +193,16 @@ export async function openMarket() {
   await buyCover(client, { manifest, coverId: cover('plan'), sumInsuredAssets: 49_950n * USD })
   await buyCover(client, { manifest, coverId: cover('lake'), sumInsuredAssets: 1_000n * USD, allowUnmeasured: true })
 
+  async function suspendHeatModel(): Promise<void> {
+    const { version } = catalogue.model('hot-days')
+    await world.act(
+      author,
+      ...`registry propose --pack heat --model hot-days --component-version ${version}`.split(' '),
+    )
+    await world.act(governor, ...'registry certify hot-days --cl 1 --eql 2 --expires 2028-12-31 --reason ok'.split(' '))
+    await world.act(governor, 'registry', 'suspend-urgently', 'hot-days', '--reason', 'wrong')
+  }
+
   return {
     world,
     cover,
@@ -207,6 +218,7 @@ export async function openMarket() {
     async arrange({ offer }: Case): Promise<Hex> {
       if (offer === 'lake')
         await world.act(governor, 'registry', 'suspend-urgently', 'lakes@1.0.0', '--reason', 'wrong')
+      if (offer === 'heat') await suspendHeatModel()
       return cover(offer)
     },
     insured: (holder: Address, coverId: Hex) =>

@@ -109,7 +109,7 @@ describe('opening pools and selling covers (long)', () => {
     for (const [n, one] of saleCases.entries())
       it(`finds ${one.finding ?? 'nothing'} for ${one.name}`, async () => {
         const coverId = await market.arrange(one)
-        const phone = `254712000${n}50`
+        const phone = `25471200${String(n).padStart(2, '0')}50`
         const answer = await sell(phone, coverId)
         for (const { name, act } of saleFaces(world, assistant)) {
           const holder = holderFor(name)
