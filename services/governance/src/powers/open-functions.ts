@@ -209,7 +209,7 @@ const funding: readonly OpenUse[] = [
   {
     name: 'Take donations out that no longer count',
     worst:
-      'Lower a match by the donations of a person who was revoked or has left, unless she is attested again in time',
+      'Lower a match by the donations of a person who was revoked or has left, unless she is attested again in time. Strike a resident who has left before `recount` does, so that her ballot counts until somebody refunds it',
     functions: { QuadraticRound: 'refund strike', ResidentRegister: 'recount' },
   },
   {
