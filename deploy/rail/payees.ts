@@ -8,7 +8,6 @@ import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import { Refusal } from '@nexus/kit/refusal'
-import { withoutOptions } from '@nexus/kit/tables/answers'
 import { type ListWarning, SheetQuestion } from '@nexus/kit/tables/sheets'
 import { getAddress, type Hex, toHex } from 'viem'
 import { z } from 'zod'
@@ -77,8 +76,9 @@ export function readPayeeTable(
     throw refuse(
       error.code === 'no-column'
         ? COLUMNS
-        : withoutOptions(error.message).replace(/name the right one with .*/, 'rename one') +
-            (error instanceof SheetQuestion ? ': put all payees on one sheet' : ''),
+        : error instanceof SheetQuestion
+          ? `${error.question.message}: put all payees on one sheet`
+          : error.message.replace(/name the right one with .*/, 'rename one'),
     )
   }
 }

@@ -1,4 +1,5 @@
-import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { tryAgainError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Engine, Job, Reply } from './engine/engine.ts'
 
 let worker: Worker | undefined
@@ -10,7 +11,8 @@ function startWorker(): Worker {
   started.addEventListener('message', ({ data }: MessageEvent<Reply>) => {
     const caller = waiting.get(data.id)
     waiting.delete(data.id)
-    if ('error' in data) caller?.reject(inputError(data.error.code, data.error.message, data.error.details))
+    if ('error' in data)
+      caller?.reject(refusal(data.error.code, data.error.message, data.error.details, data.error.remedies))
     else caller?.resolve(data.result)
   })
   started.addEventListener('error', ({ message = 'it could not be loaded' }) => {

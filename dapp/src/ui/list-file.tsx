@@ -1,7 +1,10 @@
 /** The field for a list of people, with the choices that commands take as `--sheet`, `--encoding` and `--ignore-column`. */
-import { type ListAnswers, readChoices, withoutOptions } from '@nexus/kit/tables/answers'
+import { Refusal } from '@nexus/kit/refusal'
+import { type Offers, offerOf, type Remedy, type TableRemedies } from '@nexus/kit/remedies'
+import type { ListAnswers } from '@nexus/kit/tables/answers'
 import type { ListOptions } from '@nexus/kit/tables/list'
-import { useState } from 'react'
+import { USUAL_ENCODINGS } from '@nexus/kit/tables/text'
+import { Fragment, type ReactNode, useState } from 'react'
 import { useWords } from '../words/words.tsx'
 import { Choices, Select } from './form.tsx'
 import { messageOf } from './message.ts'
@@ -29,46 +32,55 @@ interface ListProblemProps {
   changed(answers: ListAnswers): void
 }
 
-export const asksAboutList = (error: unknown): boolean => Object.values(readChoices(error)).flat().length > 0
+const remediesOf = (error: unknown): readonly Remedy[] => (error instanceof Refusal ? error.remedies : [])
+
+export const asksAboutList = (error: unknown): boolean =>
+  remediesOf(error).some(({ name }) => ['sheet', 'encoding', 'ignoreColumn'].includes(name))
 
 /** Why a list is refused, one reason a line, and the answers that would let it be read. */
 export function ListProblem({ error, answers, changed }: ListProblemProps) {
   const { say, locale } = useWords()
-  const { sheets, encodings, columns } = readChoices(error)
-  const ignore = () => changed({ ...answers, ignoreColumn: [...(answers.ignoreColumn ?? []), ...columns] })
+  const controls: Offers<TableRemedies, ReactNode> = {
+    sheet: sheets => (
+      <Choices
+        label={say('table.sheet')}
+        options={sheets}
+        textOf={name => name}
+        changed={sheet => changed({ ...answers, sheet })}
+      />
+    ),
+    encoding: () => (
+      <Select
+        label={say('table.encoding')}
+        options={[...USUAL_ENCODINGS.keys()]}
+        value={USUAL_ENCODINGS.indexOf(answers.encoding ?? 'utf-8')}
+        textOf={n => USUAL_ENCODINGS[n] ?? ''}
+        changed={n => changed({ ...answers, encoding: USUAL_ENCODINGS[n] })}
+      />
+    ),
+    ignoreColumn: columns => (
+      <p className="actions">
+        <button
+          type="button"
+          onClick={() => changed({ ...answers, ignoreColumn: [...(answers.ignoreColumn ?? []), ...columns] })}
+        >
+          {say('table.harmless', { columns: new Intl.ListFormat(locale).format(columns) })}
+        </button>
+      </p>
+    ),
+  }
   return (
     <>
       <div role="alert" lang="en" dir="ltr">
-        {withoutOptions(messageOf(error))
+        {messageOf(error)
           .split(';\n')
           .map(reason => (
             <p key={reason}>{reason}</p>
           ))}
       </div>
-      {sheets.length > 0 && (
-        <Choices
-          label={say('table.sheet')}
-          options={sheets}
-          textOf={name => name}
-          changed={sheet => changed({ ...answers, sheet })}
-        />
-      )}
-      {encodings.length > 0 && (
-        <Select
-          label={say('table.encoding')}
-          options={[...encodings.keys()]}
-          value={encodings.indexOf(answers.encoding ?? 'utf-8')}
-          textOf={n => encodings[n] ?? ''}
-          changed={n => changed({ ...answers, encoding: encodings[n] })}
-        />
-      )}
-      {columns.length > 0 && (
-        <p className="actions">
-          <button type="button" onClick={ignore}>
-            {say('table.harmless', { columns: new Intl.ListFormat(locale).format(columns) })}
-          </button>
-        </p>
-      )}
+      {remediesOf(error).map(remedy => (
+        <Fragment key={remedy.name}>{offerOf(controls, remedy)}</Fragment>
+      ))}
     </>
   )
 }

@@ -6,7 +6,7 @@ import { isZip } from '@nexus/kit/tables/archive'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { workbookText } from '@nexus/kit/tables/workbook'
 import { type AmountForm, BASE_UNITS } from './amounts.ts'
-import { csvRoundReader, type RoundRead, readJsonRound, type TableRead, withInputErrors } from './input.ts'
+import { csvRoundReader, type RoundRead, readJsonRound, type TableRead } from './input.ts'
 import type { Round, RoundLimits } from './round.ts'
 
 export interface FileLimits extends RoundLimits {
@@ -84,11 +84,7 @@ async function readOnce(
     const { table, round } = isWorkbook
       ? readWorkbook(path, whole, limits, amounts)
       : isJson
-        ? readJsonRound(
-            withInputErrors(() => tableText(whole, encoding)),
-            limits,
-            amounts,
-          )
+        ? readJsonRound(tableText(whole, encoding), limits, amounts)
         : csv.finish()
     onRead?.(table, round)
     return round

@@ -1,5 +1,4 @@
 import { inputError } from '@nexus/kit/errors'
-import { Refusal } from '@nexus/kit/refusal'
 import { dialectOf } from '@nexus/kit/tables/header'
 import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
 import { createRecordReader } from '@nexus/kit/tables/records'
@@ -64,15 +63,6 @@ function lengthWithoutBlanks(fields: readonly string[], least: number): number {
   return length
 }
 
-/** Gives a refusal of the table's reader an exit code. */
-export function withInputErrors<T>(read: () => T): T {
-  try {
-    return read()
-  } catch (cause) {
-    throw cause instanceof Refusal ? inputError(cause.code, cause.message, cause.details, cause) : cause
-  }
-}
-
 /**
  * Reads a round from a table's text file that comes in pieces. Delimiter and header are found in its first lines.
  * @throws NexusError (exit 2) with the line
@@ -82,7 +72,7 @@ export function csvRoundReader(
   amounts: AmountForm = BASE_UNITS,
   encoding?: string,
 ) {
-  const decode = withInputErrors(() => createTableDecoder(encoding))
+  const decode = createTableDecoder(encoding)
   /** The first bytes, until there are enough to find the header. */
   let start = Buffer.alloc(0)
   let readRecords: ReturnType<typeof createRecordReader> | undefined
@@ -128,7 +118,7 @@ export function csvRoundReader(
   }
 
   function finish(): RoundRead {
-    withInputErrors(() => read(new Uint8Array(), true))
+    read(new Uint8Array(), true)
     if (taking === undefined) throw refuseAt(1)('no-header', 'the file is empty, a header is needed')
     return {
       round: taking.round(),
@@ -138,7 +128,7 @@ export function csvRoundReader(
 
   return {
     /** The piece may be filled again afterwards. */
-    push: (piece: Uint8Array): void => withInputErrors(() => read(piece, false)),
+    push: (piece: Uint8Array): void => read(piece, false),
     finish,
     end: (): Round => finish().round,
   }

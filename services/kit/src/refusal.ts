@@ -1,6 +1,7 @@
 import { ExitCode, NexusError } from './errors.ts'
 import { type Message, messageText, toMessage } from './message.ts'
-import type { Remedy } from './remedies.ts'
+import { printable } from './printable.ts'
+import type { Advice, Remedy } from './remedies.ts'
 
 type Details = Record<string, unknown>
 
@@ -45,5 +46,15 @@ export const refusal = (code: string, reason: Message | string, details?: Detail
 export const tooEarly = (code: string, reason: Message | string, details?: Details, remedies: readonly Remedy[] = []) =>
   new Refusal(code, reason, details, { remedies, exitCode: ExitCode.tryAgain })
 
+/** Returns what an error says, with its remedies if it has some. */
+export const adviceOf = (error: Error): Advice =>
+  error instanceof Refusal && error.remedies.length > 0
+    ? { reason: error.reason, remedies: error.remedies }
+    : error.message
+
 /** Shortens a stranger's text, so that a message can quote it. */
 export const excerpt = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
+
+/** Quotes the names of sheets or columns, which a stranger may have chosen. */
+export const quoteNames = (names: readonly string[], separator = ', '): string =>
+  names.map(name => `"${printable(excerpt(name))}"`).join(separator)

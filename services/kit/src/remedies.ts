@@ -21,7 +21,97 @@ export interface TableRemedies {
   ignoreColumn: readonly string[]
 }
 
-export type Remedies = ChainRemedies & TableRemedies
+/** A field of a list of people: its key in a mapping of columns, and its usual header. */
+export interface ListField {
+  field: string
+  header: string
+}
+
+/** The remedies of importing and paying a list. */
+export interface PaymentRemedies {
+  /** Say which column has a field. `column` is the one to take, and `suggested` are those that may be meant. */
+  chooseColumn: ListField & { column?: string | undefined; suggested?: readonly string[] }
+  /** Say which columns have the fields that are in doubt. */
+  chooseColumns: true
+  /** Say that no column has this field. */
+  omitColumn: ListField
+  /** Give one amount for everybody (true), or give none (false). */
+  amount: boolean
+  /** Say which sign stands before the decimals. */
+  decimalMark: true
+  /** Let this row count as it is. */
+  releaseRow: number
+  /** Say that the ID of a held row is right. */
+  confirmId: true
+  /** Name the cooperative whose IDs the list has. */
+  cooperative: true
+  /** Name the cooperative of an earlier import. It is empty if that had none. */
+  earlierCooperative: string
+  /** Give this purpose, or with null a new one. */
+  purpose: string | null
+  /** Pay in the list's currency, or in its country too. */
+  market: 'currency' | 'country and currency'
+  /** Say in which country the provider is. */
+  providerCountry: true
+  /** Import the list again, and pay those who were refused. */
+  retry: true
+  /** State what one `base` is worth in `quote`. */
+  stateRate: { base: string; quote: string; day?: string }
+  /** Say where a figure is from, as in this example. */
+  source: string
+  /** Act under another person's name. */
+  otherName: true
+  /** Look at the ledger's imports. */
+  showImports: true
+  /** Approve this import. */
+  approve: number
+  /** Send this import. */
+  send: number
+  /** Look at the sanctions hits of this import. */
+  showHits: number
+  /** Decide on the sanctions hits of this import. */
+  decideHits: number
+}
+
+/** The remedies of selling covers to a list of members. */
+export interface SaleRemedies {
+  /** Confirm a held row. */
+  confirmSale: true
+  /** Choose one of these offers. */
+  chooseOffer: readonly { name: string; id: string }[]
+  /** Sell this offer or pool, or with null the one of each row's place. */
+  sellOffer: string | null
+  /** Sell this offer to one person, beside her other cover. */
+  sellSecondOffer: string
+  /** Give a member a new number. The value names the template of the register. */
+  changeNumber: string
+  /** Sell to a member under her known ID, at her new number. */
+  sellAtNewNumber: true
+}
+
+/** The remedies of work that only a terminal does: connections, cash, orders, and the recovery of a ledger. */
+export interface OperatorRemedies {
+  /** Use this template. */
+  template: 'cash' | 'voucher'
+  /** Import a list as one of heirs. */
+  heirs: true
+  /** Name the vault. */
+  vault: true
+  /** Give the provider so many more days to answer. */
+  answerLater: number
+  /** Write the table of all orders. */
+  listOrders: true
+  /** Write the table of all vouchers. */
+  listVouchers: true
+  /** Say whether the bank took this upload. */
+  decideUpload: string
+  /** Go on without the ledger's key. */
+  lostKey: true
+  /** Go on without the ledger's journal. */
+  lostJournal: true
+}
+
+export type Remedies = ChainRemedies & TableRemedies & PaymentRemedies & SaleRemedies & OperatorRemedies
 
 export type Remedy = {
   [Name in keyof Remedies]: {
@@ -36,6 +126,12 @@ export type Remedy = {
 
 /** A sentence for the user, with its remedies if it has some. A `Refusal` is one, and so is a warning or the problem of a row. */
 export type Advice = string | { reason: Message | string; remedies?: readonly Remedy[] | undefined }
+
+/** Returns the problem of a row as an advice. */
+export const problemAdvice = (row: { problem: string; remedies?: readonly Remedy[] | undefined }): Advice => ({
+  reason: row.problem,
+  remedies: row.remedies,
+})
 
 /** How a face offers each remedy of a job: as an imperative clause, or as a control. Null says that the face has no such way. */
 export type Offers<Job, Offer = string> = { [Name in keyof Job]: ((value: Job[Name]) => Offer | null) | null }
@@ -65,3 +161,9 @@ export const adviceWithin = (place: string, advice: Advice): Advice =>
   typeof advice === 'string'
     ? `${place}${advice}`
     : { reason: `${place}${messageText(toMessage(advice.reason))}`, remedies: advice.remedies }
+
+/** Returns several pieces of advice as one: first all reasons, then all remedies. */
+export const joinAdvice = (all: readonly Advice[]): { reason: string; remedies: Remedy[] } => ({
+  reason: all.map(one => adviceText({}, one)).join('. '),
+  remedies: all.flatMap(one => (typeof one === 'string' ? [] : (one.remedies ?? []))),
+})

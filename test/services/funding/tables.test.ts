@@ -8,6 +8,7 @@ import { ROUND_LIMITS } from '@nexus/funding/round'
 import type { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
 import { zipOf } from '../../oracles/support/zip.ts'
+import { commandText } from '../../support/command-words.ts'
 
 const HEADER = 'project,contributor,amount'
 const CENTS: AmountForm = { decimals: 2, decimalMark: null }
@@ -221,7 +222,7 @@ describe('the encoding of a file', () => {
       await writeFile(file, bytes)
       const { tallies, contributions } = await readRoundFile(file, { encoding })
       expect([tallies[0]?.project, contributions?.contributors[0]]).to.deep.equal(['Café', 'Zoë'])
-      if (encoding) expect(await readRoundFile(file).catch(String)).to.include('or give --encoding')
+      if (encoding) expect(await readRoundFile(file).catch(commandText)).to.include('or give --encoding')
     }
   })
 

@@ -1,5 +1,6 @@
 import { readPayeeTable } from '@nexus/governance/treasury/payee-table'
 import { expect } from 'chai'
+import { asCommand } from '../../support/command-words.ts'
 import { workbook } from '../../support/list-cases.ts'
 
 const usd = { address: '0x1111111111111111111111111111111111111111', symbol: 'USDC', decimals: 6 } as const
@@ -85,7 +86,7 @@ describe('a table of payees', () => {
     '"OK by Eve" is not read, and could say which rows count': `address,amount,OK by Eve\n${ana},5,yes\n${ben},6,no`,
     'line 4: "3,40" has "," before its decimals': `address,amount\n${ana},"3,400"\n${ben},"2,100"\n${dai.address},"3,40"`,
     'line 3: "3.40" has "." before its decimals': `address;amount\n${ana};3.400\n${ben};3.40`,
-    'choose one of "March", "April"': workbook({
+    'choose "March" or "April": name the sheet with --sheet': workbook({
       March: [
         ['Address', 'Amount'],
         [ana, '5'],
@@ -97,7 +98,7 @@ describe('a table of payees', () => {
     }),
   }
   for (const [message, text] of Object.entries(refused))
-    it(`is refused with: ${message}`, () => expect(() => read(text)).to.throw(message))
+    it(`is refused with: ${message}`, () => expect(asCommand(() => read(text))).to.throw(message))
 
   it('pays a single payee whose amount a small number follows', () =>
     expect(read(`address,amount,step\n${ana},2000,4`).payments).to.deep.equal([
@@ -116,7 +117,7 @@ describe('a table of payees', () => {
     const table = (note: string) => Buffer.from(`address,amount,gross,backup,note\n${ana},5,7,${ben},${note}`)
     const pay = (note: string, ignoreColumn?: string[]) =>
       readPayeeTable(table(note), { tokens: [usd], kept, ignoreColumn })
-    expect(() => pay('May')).to.throw('add --ignore-column "gross" --ignore-column "backup"')
+    expect(asCommand(() => pay('May'))).to.throw('add --ignore-column "gross" --ignore-column "backup"')
     expect(pay('May', ['gross', 'backup']).payments).to.have.length(1)
     expect(pay('June').warnings.join()).to.include('"gross" and "backup" count as harmless')
     expect(() => pay('deceased', ['note'])).to.throw('"note" says "deceased"')

@@ -2,6 +2,7 @@ import { tableText } from '@nexus/kit/tables/table-text'
 import { decodeText } from '@nexus/kit/tables/text'
 import { expect } from 'chai'
 import { refusalOf } from '../../oracles/support/data.ts'
+import { asCommand } from '../../support/command-words.ts'
 
 /** A text as Windows saves it, by the table of each encoding with one byte a letter. */
 function saved(text: string, encoding: string): Uint8Array {
@@ -47,7 +48,7 @@ describe('Lists that are not UTF-8', () => {
 
   it('are refused for one pasted row, with its line and what to do', () => {
     const bytes = Buffer.concat([Buffer.from('name\nCafé\n'), Buffer.from('Café', 'latin1')])
-    expect(() => tableText(bytes)).to.throw(
+    expect(asCommand(() => tableText(bytes))).to.throw(
       'line 3 is not UTF-8 text: save the table as CSV UTF-8 or as a workbook, or give --encoding',
     )
     expect(() => tableText(bytes, 'cp850')).to.throw('unknown encoding "cp850"')

@@ -1,8 +1,12 @@
-import { pageMessage } from '@nexus/payments/desk/messages'
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
+import { tryAgainError } from '@nexus/kit/errors'
+import { explainError, pageMessage } from '@nexus/payments/desk/messages'
 import { noteChainTime } from '@nexus/payments/store/calendar'
 import { hear } from '@nexus/payments/store/heard'
 import { countStates, importOf, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import type { Store } from '@nexus/runtime/database/sqlite'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { expect } from 'chai'
 import { openDesk, PASSWORD, type TestBrowser, type TestDesk } from './desk-world.ts'
 
@@ -125,15 +129,28 @@ describe('what the desk tells officers and approvers', () => {
     expect(words(await officer.get('/imports/1/follow'))).to.contain('by Olive on 2031-06-15')
   })
 
-  it("has words for a network's failures", () => {
-    const messages = [
-      'GET https://api.example.org/v2/payouts/1?a=b: getaddrinfo ENOTFOUND api.example.org',
-      'part-1.csv: POST http://127.0.0.1:81/v2/payouts: connect ECONNREFUSED 127.0.0.1:81',
-      'the chain did not answer: ECONNREFUSED',
+  it("has words for a network's failures", async () => {
+    const closed = createServer().listen(0, '127.0.0.1')
+    await once(closed, 'listening')
+    const host = `127.0.0.1:${(closed.address() as AddressInfo).port}`
+    await once(closed.close(), 'close')
+    const transport = httpTransport()
+    const request = {
+      method: 'GET',
+      url: `http://${host}/v2/payouts/1?a=b`,
+      timeoutMs: 60_000,
+      mostBytes: 100,
+    } as const
+    const refused = await transport.request(request).catch(error => error)
+    transport.close()
+    const errors = [
+      refused,
+      tryAgainError('bank-unclear', `part-1.csv: ${refused.message}`, {}, refused),
+      tryAgainError('chain-unavailable', 'the chain did not answer: ECONNREFUSED', {}, refused.cause),
     ]
-    expect(messages.map(pageMessage)).to.deep.equal([
-      'There is no connection to api.example.org.',
-      'Part-1.csv: there is no connection to 127.0.0.1:81.',
+    expect(errors.map(explainError).map(pageMessage)).to.deep.equal([
+      `There is no connection to ${host}.`,
+      `Part-1.csv: there is no connection to ${host}.`,
       'The chain did not answer: no connection.',
     ])
   })

@@ -11,6 +11,7 @@ import { approve, send } from '@nexus/payments/transfers/send'
 import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { applyResults } from '../../../services/payments/src/transfers/replies/results.ts'
+import { asCommand } from '../../support/command-words.ts'
 
 const at = '2026-03-01T00:00:00.000Z'
 const template = readTemplate('mobile-money') as TableTemplate // the bundled ones are
@@ -94,7 +95,7 @@ describe('the ledger of payments', () => {
 
   it('asks whether a file with another name is the same payout', () => {
     add(four)
-    expect(() => add(four, { purpose: 'flood corrected' })).to.throw('add --purpose "flood"')
+    expect(asCommand(() => add(four, { purpose: 'flood corrected' }))).to.throw('add --purpose "flood"')
     const april = add(four, { purpose: 'April', isPurposeGiven: true })
     expect(april).to.deep.include({ number: 2, people: 4 })
     expect(add(four, { purpose: ' april', isPurposeGiven: true })).to.deep.equal(april)
@@ -117,7 +118,10 @@ describe('the ledger of payments', () => {
       [['1', '0712000009']], // a new phone
       [['X-1', '712000001']], // a new ID
     ] as Row[][])
-      expect(() => add(people, { purpose: 'flood corrected' }), `${people}`).to.throw('add --purpose "flood"')
+      expect(
+        asCommand(() => add(people, { purpose: 'flood corrected' })),
+        `${people}`,
+      ).to.throw('add --purpose "flood"')
     expect(add([['X-1', '0712000009']], { purpose: 'others' }).people).to.equal(1)
     expect(add([...eaten, ['10', '0712000010']])).to.deep.include({ people: 1, known: 3, missing: 0, problems: [] })
     expect(

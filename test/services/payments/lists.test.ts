@@ -118,7 +118,10 @@ describe('a list as the organisation has it', () => {
 
     it('stops at another country, unless the officer says that the column means something else', () => {
       for (const country of ['UG', 'uga', 'Ouganda', '+256', 'أوغندا'])
-        expect(stopped(one('amount,country', `4500,${country}`)), country).to.equal('other-country')
+        expect(asked(one('amount,country', `4500,${country}`)), country).to.include({
+          code: 'other-country',
+          about: 'meaning',
+        })
       expect(read(one('amount,country', '4500,KEN'))).to.deep.equal([AMINA])
       expect(read(one('amount,country', '4500,Somalia'), { columns: { country: '' } })).to.deep.equal([AMINA])
     })

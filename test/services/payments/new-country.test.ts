@@ -10,6 +10,7 @@ import type { ListOptions } from '@nexus/kit/tables/list'
 import { expect } from 'chai'
 import { chooseLanguage } from '../../../deploy/apply/payments/services.ts'
 import { readUnits } from '../../../services/payments/src/formats/currency.ts'
+import { asCommand } from '../../support/command-words.ts'
 import { nexus } from '../../support/nexus.ts'
 
 const bytes = (...rows: string[]) => new TextEncoder().encode(rows.join('\n'))
@@ -217,9 +218,10 @@ describe('the statuses of a list with accounts', () => {
         ['_validation_status', 'Approved', ''],
       ]) {
         const table = list(header, `${cells[0]}`, `${cells[1]}`)
-        expect(() => read(table, options), header).to.throw(
-          new RegExp(`^line 3: "${header}" .*--ignore-column "${header}"$`, 's'),
-        )
+        expect(
+          asCommand(() => read(table, options)),
+          header,
+        ).to.throw(new RegExp(`^line 3: "${header}" .*--ignore-column "${header}"$`, 's'))
         expect(read(table, { ...options, ignoreColumn: [header] })).to.have.length(2)
       }
       expect(() => read(list('note', 'widow', 'DO NOT PAY'), { ignoreColumn: ['note'] })).to.throw(/^line 3: [^\n]*$/)

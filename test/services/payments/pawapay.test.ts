@@ -84,7 +84,7 @@ describe('payments through pawaPay', () => {
     await look()
     expect(paymentsOf(ledger, 1)[9]).to.include({
       state: 'refused',
-      reason: 'the payout never reached pawaPay: import the list again with --retry (NOT_FOUND)',
+      reason: 'the payout never reached pawaPay: try again (NOT_FOUND)',
     })
     expect([verdicts()[1], verdicts()[2], verdicts()[0]]).to.deep.equal(['unpaid', 'unpaid', 'paid'])
     expect(heardOf(ledger, paymentsOf(ledger, 1)[0]?.id ?? '')[0]).to.include({ receipt: 'T5000', day: '2026-05-04' })

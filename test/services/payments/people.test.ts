@@ -3,6 +3,7 @@ import { readTemplate } from '@nexus/payments/formats/template'
 import { readPeople } from '@nexus/payments/people/lists/people'
 import { expect } from 'chai'
 import { zipOf } from '../../oracles/support/zip.ts'
+import { commandText } from '../../support/command-words.ts'
 
 const kenya = readTemplate('mobile-money')
 const bytes = (...lines: string[]) => Buffer.from(lines.join('\n'))
@@ -19,7 +20,7 @@ const refusal = (work: () => unknown): string => {
   try {
     work()
   } catch (error) {
-    if (error instanceof Refusal) return `${error.code}: ${error.message}`
+    if (error instanceof Refusal) return `${error.code}: ${commandText(error)}`
     throw error
   }
   return 'nothing was refused'

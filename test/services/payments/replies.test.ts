@@ -3,7 +3,6 @@ import { openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import { type ReplyRequest, readReply } from '@nexus/payments/transfers/replies/replies'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
-import { namesRepeatedPayment } from '../../../services/payments/src/transfers/replies/paid-twice.ts'
 import { iban, payByBank } from './iso20022/bank-world.ts'
 import { noon, programme } from './programme-world.ts'
 
@@ -244,7 +243,8 @@ describe("any provider's reply (INV-PAY-41)", () => {
     expect(importFees(store, 1, 'KES').sums.get('KES')).to.equal(8800n)
     const later = apply(1, ['Reference,Status,Amount,Receipt', `${c},Paid,4500,QB13`])
     expect(later.problems.join()).to.contain(`${c}: perhaps paid twice: row 2`)
-    for (const { problems } of [later, apply(1, file)]) expect(problems.some(namesRepeatedPayment)).to.equal(true)
+    for (const { problems, paidTwice } of [later, apply(1, file)])
+      expect(paidTwice).to.have.length.above(0).and.deep.equal(problems)
   })
 
   for (const [phones, expected] of [

@@ -246,7 +246,7 @@ describe('a node wakes its people', () => {
     Object.assign(fs, { statfsSync: (place: string) => ({ ...statfsSync(place), bavail: 0 }) })
     syncBuiltinESMExports()
     try {
-      reported = { a: [alarm('not-ready', 'service', 'ENOSPC: no space left on device')] }
+      reported = { a: [{ ...alarm('not-ready', 'service'), causedBy: ['disk-low'] }] }
       await pass(13)
     } finally {
       Object.assign(fs, { statfsSync })

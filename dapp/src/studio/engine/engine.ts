@@ -1,6 +1,7 @@
 import { designText } from '@nexus/cover/design/write'
 import { createFloodPlan, type FloodPlanInput } from '@nexus/cover/plan/flood-plan'
 import { compareQuotes } from '@nexus/cover/programme/next-season'
+import type { Remedy } from '@nexus/kit/remedies'
 import { prepareDeposit } from '@nexus/lib/actions/deposit'
 import { prepareFundSubsidy } from '@nexus/lib/actions/fund-subsidy'
 import { getPackTemplates } from '@nexus/lib/actions/get-pack-templates'
@@ -114,4 +115,4 @@ export interface Job {
 }
 export type Reply =
   | { id: number; result: unknown }
-  | { id: number; error: { code: string; message: string; details: Record<string, string> } }
+  | { id: number; error: { code: string; message: string; details: Record<string, string>; remedies?: Remedy[] } }

@@ -7,10 +7,9 @@ async function run({ id, name, args }: Job): Promise<Reply> {
   try {
     return { id, result: await Reflect.apply(engine[name], engine, args) }
   } catch (error) {
-    const { code = 'bug', message = `${error}`, details } = Object(error)
-    // These name the choices of a list's refusal, and the box that lifts a purchase's.
-    const { sheets, columns, problem, override } = Object(details)
-    return { id, error: { code: `${code}`, message, details: { sheets, columns, problem, override } } }
+    const { code = 'bug', message = `${error}`, details, remedies } = Object(error)
+    const { override } = Object(details) // it names the box that lifts a purchase's refusal
+    return { id, error: { code: `${code}`, message, details: { override }, remedies } }
   }
 }
 

@@ -3,7 +3,7 @@ import { planParsed } from '@nexus/actions/action'
 import { amountText, assetAt } from '@nexus/actions/asset'
 import { inputError } from '@nexus/kit/errors'
 import { moneyText } from '@nexus/payments/formats/currency'
-import { findingText } from '@nexus/payments/formats/finding'
+import { findingAdvice } from '@nexus/payments/formats/finding'
 import { currencyCode } from '@nexus/payments/formats/orders/order'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { approveOrders, type OwnRecords } from '@nexus/payments/payouts/duties/orders'
@@ -21,6 +21,7 @@ import { namesText, now, writePrivate } from '../pay/shared.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { readJson, requireAbsent } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import { transaction } from '../shared/transaction.ts'
 import { describePeople, peopleTable } from './approved-people.ts'
 import { vaultOptions } from './fields.ts'
@@ -70,12 +71,16 @@ export const approve = transaction({
     )
     const { findings, exchange } = review
     if (findings.length > 0)
-      throw inputError('not-allowed', `${name} cannot be approved. ${findings.map(findingText).join('. ')}`, {
-        findings,
-      })
+      throw inputError(
+        'not-allowed',
+        `${name} cannot be approved. ${findings.map(findingAdvice).map(commandText).join('. ')}`,
+        {
+          findings,
+        },
+      )
     const changes = await readOrderChanges(input, vault, open)
     if (changes.length > 0) requireSigningKey(deps)
-    const cautions = reviewWarnings(review)
+    const cautions = reviewWarnings(review).map(commandText)
     if (existsSync(nextPartName(name))) cautions.push(`More orders follow: approve ${nextPartName(name)} too`)
     if (people) await writePrivate(people, peopleTable(open, vault))
     const { shown, warnings, names } = describePeople(open, vault)

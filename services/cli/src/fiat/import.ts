@@ -24,7 +24,7 @@ import { openLedger } from '@nexus/payments/store/ledger'
 import { readInboxes } from '@nexus/payments/store/onchain/contract'
 import { paysInRuns } from '@nexus/payments/store/onchain/deposits'
 import { readPayees } from '@nexus/payments/transfers/read-payees'
-import { writeProblems } from '../pay/import.ts'
+import { toCommandProblem, writeProblems } from '../pay/import.ts'
 import { columnsLine, listChoices } from '../pay/list-options.ts'
 import { count, folderOf, lines, MAX_BYTES, nameOf, now, people, withFileErrors, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
@@ -87,7 +87,7 @@ export async function importPayees(file: string, options: ImportOptions): Promis
     })
     const { read, keepColumns } = list
     read.people = done.people
-    read.problems = [...read.problems, ...done.held].sort((a, b) => a.row - b.row)
+    read.problems = [...read.problems, ...done.held].map(toCommandProblem).sort((a, b) => a.row - b.row)
     differences = differencesText(done.differences)
     if (!isDry) {
       known = Math.max(0, read.people.length - (vault.size() - before))

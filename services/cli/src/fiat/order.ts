@@ -9,7 +9,7 @@ import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { moneyText } from '@nexus/payments/formats/currency'
-import { findingText } from '@nexus/payments/formats/finding'
+import { findingAdvice } from '@nexus/payments/formats/finding'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { draftPayouts } from '@nexus/payments/payouts/draft'
 import { nextPartName, orderFileText, splitOrders } from '@nexus/payments/payouts/order-file'
@@ -27,6 +27,7 @@ import type { Input } from '../shared/fields.ts'
 import { readDocument, readJson, requireAbsent } from '../shared/files.ts'
 import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import { signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { orderOptions } from './fields.ts'
@@ -113,7 +114,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     total.count === 0
       ? null
       : await withProgramme(options, store => reviewOrderFile({ store, vault, network }, file, now(), template))
-  const breaches = review?.findings.map(findingText) ?? []
+  const breaches = review?.findings.map(findingAdvice).map(commandText) ?? []
   const parts = splitOrders({ ...file, run: listed?.draft }, orders)
   // Each file is approved by itself, and could pass a rule that they break together.
   const isWritten = !dryRun && (parts.length === 1 || (parts.length > 1 && breaches.length === 0))
@@ -129,7 +130,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   }
   const notes =
     hasPromises && review
-      ? [`Rate: ${review.exchange}`, ...review.warnings.filter(one => !leftOwed?.includes(one))]
+      ? [`Rate: ${review.exchange}`, ...review.warnings.map(commandText).filter(one => !leftOwed?.includes(one))]
       : []
   const document = {
     orders: total.count,

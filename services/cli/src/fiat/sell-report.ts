@@ -1,9 +1,12 @@
 import { ExitCode } from '@nexus/kit/errors'
+import { problemAdvice } from '@nexus/kit/remedies'
 import { moneyText } from '@nexus/payments/formats/currency'
 import { exposureText } from '@nexus/payments/policies/local-currency/exposure'
+import type { Started } from '@nexus/payments/policies/premiums/sales-request'
 import type { ListResult } from '@nexus/payments/policies/sell-list'
 import { count, lines, people } from '../pay/shared.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 
 const MAX_SHOWN = 20
 
@@ -14,6 +17,9 @@ function rowLines(notes: readonly { row: number | null; problem: string }[], nou
   ]
 }
 
+const objectionText = (found: Extract<Started, { problem: string }>): string =>
+  `${found.isHeld ? 'held, because ' : ''}${commandText(problemAdvice(found))}`
+
 /** Prints what `fiat sell` did, and sets the exit code. */
 export function reportSale(
   result: ListResult,
@@ -21,8 +27,19 @@ export function reportSale(
   columns: string | false = false,
 ): void {
   const { rows, counts, currency, missing, smsCount } = result
-  const sales = rows.flatMap(({ row, outcome, sumAmount }) => ('sale' in outcome ? { row, ...outcome, sumAmount } : []))
-  const problems = rows.flatMap(({ row, outcome }) => ('problem' in outcome ? { row, problem: outcome.problem } : []))
+  const sales = rows.flatMap(({ row, outcome, sumAmount }) => {
+    if (!('sale' in outcome)) return []
+    const { remedies, ...sale } = outcome
+    return {
+      row,
+      ...sale,
+      ...(sale.warning && { warning: commandText({ reason: sale.warning, remedies }) }),
+      sumAmount,
+    }
+  })
+  const problems = rows.flatMap(({ row, outcome }) =>
+    'problem' in outcome ? { row, problem: objectionText(outcome) } : [],
+  )
   const warnings = sales.flatMap(({ row, warning }) => (warning ? { row, problem: warning } : []))
   const started = sales.filter(({ kind }) => kind === 'started').length
   const ended = sales.filter(({ state, warning }) => !warning && (state === 'declined' || state === 'refunded')).length

@@ -109,7 +109,7 @@ export function startBackups(
   const backUp = (signal: AbortSignal) =>
     new Promise<void>((resolve, reject) => {
       execFile(process.execPath, args, { signal, timeout: BACKUP_TIMEOUT_MS }, (error, _, stderr) =>
-        error ? reject(new Error(readMessage(stderr) ?? error.message)) : resolve(),
+        error ? reject(readError(stderr) ?? new Error(error.message)) : resolve(),
       )
     })
   const stopping = new AbortController()
@@ -120,9 +120,10 @@ export function startBackups(
   }
 }
 
-function readMessage(stderr: string): string | undefined {
+function readError(stderr: string): Error | undefined {
   try {
-    return JSON.parse(stderr.trim().split('\n').at(-1) ?? '').message
+    const { message, code } = JSON.parse(stderr.trim().split('\n').at(-1) ?? '')
+    return message === undefined ? undefined : Object.assign(new Error(message), { code })
   } catch {
     return undefined
   }

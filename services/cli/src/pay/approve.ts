@@ -18,6 +18,7 @@ import { needsLimitCheck } from '@nexus/payments/transfers/limit-findings'
 import { hitsWarning } from '@nexus/payments/transfers/screening/hits'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import {
   existingLedger,
   lines,
@@ -64,7 +65,7 @@ export async function approveImport(
   if (out && seen.table) await writePrivate(out, seen.table)
   const whom = `${people(seen.people)}, ${moneyText(total, currency)}`
   const namesLine = names.unchecked < seen.people && `Names at the bank: ${namesText(names)}`
-  const cautions = reviewWarnings(seen.check)
+  const cautions = reviewWarnings(seen.check).map(commandText)
   const { numbersFrom } = seen.check
   if (!json && numbersFrom) console.error(lines(`The numbers are from the column "${numbersFrom}"`))
   for (const caution of cautions) console.error(lines(caution))

@@ -6,6 +6,7 @@ import { attempt, countStates } from '@nexus/payments/store/ledger'
 import { adviceIn, FILE_REJECTED, isFileRejected } from '@nexus/payments/transfers/replies/reasons'
 import { sizeOf } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import { count, lines, reasonLines, statesText, type TrialOptions, withLedgerOf } from './shared.ts'
 
 /** Of many files, the message must say which is wrong. */
@@ -14,8 +15,12 @@ function naming<T>(work: () => T): T {
     return work()
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    const message = `${error.details['file']}: ${error.message}. Nothing was changed`
-    throw inputError(error.code, message, error.details, error)
+    throw inputError(
+      error.code,
+      `${error.details['file']}: ${commandText(error)}. Nothing was changed`,
+      error.details,
+      error,
+    )
   }
 }
 

@@ -1,5 +1,5 @@
 import { csvText } from '@nexus/kit/csv'
-import { findingText } from '@nexus/payments/formats/finding'
+import { findingAdvice } from '@nexus/payments/formats/finding'
 import { askNames, countNames, type NameCheck, type NameCounts } from '@nexus/payments/formats/name-check'
 import {
   countStates,
@@ -15,6 +15,7 @@ import { checkLimits, findLimitSetter } from '@nexus/payments/transfers/limits'
 import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import type { checkOptions } from './fields.ts'
 import { lines, namesText, numberOf, openLedgerOf, withLedgerOf, writePrivate } from './shared.ts'
 
@@ -73,7 +74,7 @@ async function checkAmounts(number: number, connection: Connection, options: Che
   if (out) await writePrivate(out, csvText([NAME_COLUMNS, ...rows()]))
   emit(options.json === true, { ...countNames([]), unknown, out: out ?? null, findings }, () =>
     lines(
-      ...findings.map(findingText),
+      ...findings.map(findingAdvice).map(commandText),
       findings.length > 0
         ? `Import ${number} cannot be approved. Next: correct the list, and import it again`
         : `All amounts are within ${findLimitSetter(connection)}'s limits. It cannot check names`,

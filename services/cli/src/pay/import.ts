@@ -3,7 +3,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { printable } from '@nexus/kit/printable'
 import { printWarning } from '@nexus/kit/tables/list'
 import { currencyDecimals, moneyText, readTypedMoney } from '@nexus/payments/formats/currency'
-import { findingText } from '@nexus/payments/formats/finding'
+import { findingAdvice } from '@nexus/payments/formats/finding'
 import type { Problem } from '@nexus/payments/people/lists/people'
 import { differencesText } from '@nexus/payments/people/register/compare'
 import { hasLogins } from '@nexus/payments/store/approvers'
@@ -17,6 +17,7 @@ import { removeOutput, writeOutputs } from '../cover/backtest/write.ts'
 import type { Input } from '../shared/fields.ts'
 import { keepHeapLean } from '../shared/lean-heap.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import { keyNotice } from './encrypt.ts'
 import type { importOptions } from './fields.ts'
 import { columnsLine, listChoices } from './list-options.ts'
@@ -58,9 +59,10 @@ export async function importFile(given: string, options: ImportOptions): Promise
   if (!dryRun && (isNew || (isPostgresUrl(folder) && done.number === 1))) console.error(keyNotice(keyFile))
   done.warnings.forEach(printWarning)
   if (hits) console.error(hits)
-  const problemsFile = dryRun ? null : await writeProblems(file, done.problems)
-  const { total, problems, replaced, number } = done
-  const document = { ...done, total: unscaleDecimal(total, currencyDecimals(template.currency)) }
+  const problems = done.problems.map(toCommandProblem)
+  const problemsFile = dryRun ? null : await writeProblems(file, problems)
+  const { total, replaced, number } = done
+  const document = { ...done, problems, total: unscaleDecimal(total, currencyDecimals(template.currency)) }
   emit(
     options.json === true,
     { ...document, currency: template.currency, ledger: placeText(folder), problemsFile, dryRun },
@@ -81,7 +83,7 @@ export async function importFile(given: string, options: ImportOptions): Promise
         (done.differences && differencesText(done.differences)) ?? false,
         done.dropped !== undefined &&
           `Warning: ${people(done.dropped)} of that import will NOT be paid. If they should be, import them from a file with another name`,
-        ...done.breaches.map(findingText),
+        ...done.breaches.map(findingAdvice).map(commandText),
         dryRun ? 'Nothing was written' : nextStep(number, done.breaches.length > 0, needsLogin),
       ),
   )
@@ -112,6 +114,12 @@ function importInto(folder: string | null, isNew: boolean, request: ListRequest)
     store?.close()
   }
 }
+
+/** Returns a row's problem with the command's remedies in its text. */
+export const toCommandProblem = ({ remedies, departure: _, ...one }: Problem): Problem => ({
+  ...one,
+  problem: commandText({ reason: one.problem, remedies }),
+})
 
 const weekdayOf = (day: string): string =>
   new Date(`${day}T00:00:00Z`).toLocaleDateString('en', { weekday: 'long', timeZone: 'UTC' })

@@ -85,14 +85,14 @@ export async function readReplyFile(number: number, file: string, options: Reply
     })),
   )
   if (outcome.kind === 'question') throw questionError(file, outcome.question)
-  const { kind: _, ...applied } = outcome
+  const { kind: _, paidTwice: _listed, ...applied } = outcome
   emit(options.json === true, { number, ...applied, dryRun }, () =>
     appliedText(number, path.basename(file), outcome, advice, dryRun),
   )
 }
 
 /** It names columns and status words, and no other cell: errors end up in logs. */
-function questionError(file: string, { about, message, columns, choice }: ReplyQuestion) {
+function questionError(file: string, { about, message, isAboutDates, columns, choice }: ReplyQuestion) {
   const names = columns.map(({ name }) => name)
   const words =
     about === 'words' ? columns.find(({ name }) => name.toLowerCase() === choice.status?.toLowerCase())?.words : null
@@ -103,7 +103,7 @@ function questionError(file: string, { about, message, columns, choice }: ReplyQ
     words: `Add --paid WORD and --refused WORD${words ? `. It has ${quoted(words.map(({ word }) => word))}` : ''}`,
     day: `Add --date-column NAME, or --day such as 2026-05-04. The columns are ${quoted(names)}`,
   }
-  const next = message.includes('dates begin with') ? 'Add --dates dmy or --dates mdy' : advice[about]
+  const next = isAboutDates ? 'Add --dates dmy or --dates mdy' : advice[about]
   return inputError(about === 'columns' ? 'no-column' : `which-${about}`, `${file}: ${message}. ${next}`, {
     file,
     columns: names,

@@ -12,6 +12,7 @@ import {
 import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import type { screenOptions } from './fields.ts'
 import { type LedgerOptions, lines, nameOf, now, numberOf, openLedgerOf } from './shared.ts'
 
@@ -83,7 +84,7 @@ export async function screen(text: string, options: ScreenOptions & LedgerOption
 /** Screens an import that is about to be sent, and says who stays behind. @throws NexusError `not-screened` if that is everybody */
 export async function screenForSending(store: Store, number: number, at: string, isTrial: boolean): Promise<void> {
   const cleared = await screenBeforeSend(store, number, at, isTrial)
-  const texts = heldTexts(number, cleared)
+  const texts = heldTexts(number, cleared).map(commandText)
   if (!cleared.isReady) throw tryAgainError('not-screened', `nothing is sent. ${texts.join('. ')}`, { number })
   for (const text of texts) console.error(text)
 }

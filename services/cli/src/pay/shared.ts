@@ -7,6 +7,7 @@ import { printable } from '@nexus/kit/printable'
 import type { NameCounts } from '@nexus/payments/formats/name-check'
 import { hasLedger, openLedger, type Payment } from '@nexus/payments/store/ledger'
 import { findLinkedBook, usualVault } from '@nexus/payments/store/place'
+import { failureCodeIn } from '@nexus/payments/transfers/connections/failure-code'
 import type { Reason } from '@nexus/payments/transfers/replies/reasons'
 import { isPostgresUrl } from '@nexus/runtime/database/postgres'
 import type { Store } from '@nexus/runtime/database/sqlite'
@@ -129,5 +130,9 @@ export const statesText = (states: States): string =>
     .map(([state, n]) => `${n.toLocaleString('en')} ${state}`)
     .join(', ')
 
-export const reasonLines = (reasons: readonly Reason[]): string[] =>
-  reasons.map(({ state, reason, count }) => `${count.toLocaleString('en')} ${state}: ${reason}`)
+export const reasonLines = (reasons: readonly Reason[]): string[] => [
+  ...reasons.map(({ state, reason, count }) => `${count.toLocaleString('en')} ${state}: ${reason}`),
+  ...(reasons.some(({ state, reason }) => state === 'refused' && failureCodeIn(reason))
+    ? ['To try a refused payment again at the same number, import the list again with --retry']
+    : []),
+]

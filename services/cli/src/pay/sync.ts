@@ -6,6 +6,7 @@ import { moneyText } from '@nexus/payments/formats/currency'
 import { readConnection } from '@nexus/payments/transfers/connections/connection'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import { readUpload } from './exchange.ts'
 import type { syncOptions } from './fields.ts'
 import { warnOfJournal } from './journal.ts'
@@ -27,10 +28,11 @@ export async function syncImports(text: string | undefined, options: Input<typeo
   const store = openLedgerOf(options)
   warnOfJournal(store)
   const done = await syncPayments(store, request).finally(() => store.close())
-  const { sent, waiting, received, imports, others, problems, isUnclear, hasDoublePayment } = done
+  const { sent, waiting, received, imports, others, isUnclear, hasDoublePayment } = done
+  const problems = done.problems.map(commandText)
   const balance = done.balance && moneyText(done.balance.units, done.balance.currency)
   const isOpen = imports.some(({ states }) => states.sent || states.unknown)
-  emit(options.json === true, { ...done, balance }, () =>
+  emit(options.json === true, { ...done, problems, balance }, () =>
     lines(
       `${count(sent.length, 'file')} sent, ${count(received.length, 'new answer')}`,
       ...imports.flatMap(({ number, states, reasons }) => [

@@ -1,7 +1,9 @@
 /** The command's words for each remedy. The MCP server uses them too, because its user acts in a terminal. */
+
 import { NexusError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/refusal'
 import { type Advice, adviceText, type ChainRemedies, type Offers, type TableRemedies } from '@nexus/kit/remedies'
+import { PAYMENT_OFFERS } from '../pay/remedies.ts'
 import { flagName, invocation } from './define.ts'
 
 /** Whether the command that is running has this option. */
@@ -15,12 +17,12 @@ const CHAIN: Offers<ChainRemedies> = {
 }
 
 const TABLES: Offers<TableRemedies> = {
-  sheet: () => 'choose one with --sheet',
+  sheet: () => 'name the sheet with --sheet, or save it as a file of its own',
   encoding: () => 'give --encoding',
   ignoreColumn: columns => `add ${columns.map(name => `--ignore-column "${name}"`).join(' ')}`,
 }
 
-export const commandText = (advice: Advice): string => adviceText({ ...CHAIN, ...TABLES }, advice)
+export const commandText = (advice: Advice): string => adviceText({ ...CHAIN, ...TABLES, ...PAYMENT_OFFERS }, advice)
 
 /** Returns a refusal with its remedies in the command's words, and any other error as it is. */
 export function withCommandWords<Thrown>(error: Thrown): Thrown | NexusError {

@@ -26,7 +26,13 @@ export async function readFloods(
     return parseFloods(toUtf8(bytes, encoding), order)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    throw inputError(error.code, `${file}: ${error.message.replaceAll('dates=', '--dates ')}`, { file }, error)
+    const { code, message, remedies } = error
+    throw new Refusal(
+      code,
+      `${file}: ${message.replaceAll('dates=', '--dates ')}`,
+      { file },
+      { remedies, cause: error },
+    )
   }
 }
 

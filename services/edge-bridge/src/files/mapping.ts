@@ -92,7 +92,7 @@ export async function proposeMapping(hints: MappingHints, now: number): Promise<
 function named(error: unknown, file: string): Error {
   if (!isAboutFile(error)) throw error
   const message = `${file}: ${error.message}`
-  return error instanceof Refusal ? inputError(error.code, message, error.details) : Object.assign(error, { message })
+  return error instanceof Refusal ? error.within(`${file}: `) : Object.assign(error, { message })
 }
 
 function mappingOf(table: InstrumentTable, given: MappingHints, now: number): Omit<Proposal, 'file'> {

@@ -2,7 +2,7 @@
 import { type Asset, amountText } from '@nexus/actions/asset'
 import { sumAssets } from '@nexus/kit/bigint'
 import { scaleDecimal } from '@nexus/kit/decimal'
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { NexusError } from '@nexus/kit/errors'
 import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { accountOf } from '@nexus/kit/tables/account'
 import { formatLines } from '@nexus/kit/tables/bad-rows'
@@ -203,6 +203,9 @@ export function readPayeeTable(
     return { payments, warnings }
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    throw inputError('bad-table', `the table of payees: ${error.message}`, error.details, error)
+    throw new Refusal('bad-table', `the table of payees: ${error.message}`, error.details, {
+      remedies: error.remedies,
+      cause: error,
+    })
   }
 }

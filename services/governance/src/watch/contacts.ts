@@ -2,7 +2,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import { excerpt, Refusal } from '@nexus/kit/refusal'
-import { withoutOptions } from '@nexus/kit/tables/answers'
 import type { Columns } from '@nexus/kit/tables/header'
 import { hasExtraCells, openList, printWarning, tidy } from '@nexus/kit/tables/list'
 import { decodeText } from '@nexus/kit/tables/text'
@@ -165,7 +164,7 @@ export function tryReadContacts(file: string, names = NO_NAMES) {
     return { contacts: [...found.values()], problems, isWhole: true }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException // readers throw only errors
-    return { contacts: [], problems: [code === 'ENOENT' ? 'no such file' : withoutOptions(message)], isWhole: false }
+    return { contacts: [], problems: [code === 'ENOENT' ? 'no such file' : message], isWhole: false }
   }
 }
 

@@ -1,5 +1,4 @@
 /** The answers that a list's refusal can ask for, for pages that offer them in place of options. */
-import { USUAL_ENCODINGS } from './text.ts'
 
 export interface ListAnswers {
   /** The sheet of a workbook, if several have a list. */
@@ -14,19 +13,4 @@ export interface ListAnswers {
 export interface KeptAnswers {
   get(header: string): readonly string[] | undefined
   set(header: string, columns: readonly string[]): unknown
-}
-
-/** A refusal's message without the options that answer it. */
-export const withoutOptions = (message: string): string =>
-  message
-    .replace(/;\nif [\w ]+ harmless, add --ignore-column .*$/s, '')
-    .replace(/: choose one of .* with --sheet, or save it as a file of its own/s, '')
-    .replace(', or give --encoding', '')
-
-/** The sheets and encodings among which to choose, and the columns that can be called harmless. All are empty for other errors. */
-export function readChoices(error: unknown): Record<'sheets' | 'encodings' | 'columns', readonly string[]> {
-  const { sheets, columns, problem } = Object(Object(error).details)
-  const split = (text: unknown) => (typeof text === 'string' ? text.split('\n') : [])
-  const isUndecodable = typeof problem === 'string' && `${Object(error).message}`.includes('--encoding')
-  return { sheets: split(sheets), encodings: isUndecodable ? USUAL_ENCODINGS : [], columns: split(columns) }
 }

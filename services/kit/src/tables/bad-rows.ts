@@ -44,15 +44,14 @@ export function refuseBadRows(bad: readonly BadRow[], doubtful: readonly string[
   const rest = all.slice(MAX_REASONS).flatMap(({ lines }) => lines)
   if (rest.length > 0) reasons.push(`also wrong: lines ${formatLines(rest.sort((a, b) => a - b))}`)
   if (bad.length >= MAX_BAD_ROWS) reasons.push('later lines were not checked')
-  if (doubtful.length > 0) {
-    const subject = doubtful.length > 1 ? 'these columns are' : 'the column is'
-    reasons.push(`if ${subject} harmless, add ${doubtful.map(name => `--ignore-column "${name}"`).join(' ')}`)
-  }
-  throw new Refusal(first.refusal.code, reasons.join(';\n'), {
+  const details = {
     line: first.line,
     lines: formatLines(bad.map(({ line }) => line)),
     ...(doubtful.length > 0 && { columns: doubtful.join('\n') }),
-  })
+  }
+  const when = `${doubtful.length > 1 ? 'these columns are' : 'the column is'} harmless`
+  const remedies = doubtful.length > 0 ? [{ name: 'ignoreColumn', value: doubtful, when } as const] : []
+  throw new Refusal(first.refusal.code, reasons.join(';\n'), details, { remedies })
 }
 
 /** `3, 7-9` for ascending lines. Of very many, the last are only counted. */

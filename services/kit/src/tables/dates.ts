@@ -47,11 +47,11 @@ export function dateOrderOf(cells: readonly { date: string; line: number }[]): D
   if (unclear === null) return null
   const [first = '', second = '', year] = withoutTime(unclear.date).split(/\D/)
   const [asDmy, asMdy] = [`${year}-${pad(second)}-${pad(first)}`, `${year}-${pad(first)}-${pad(second)}`]
-  throw new Refusal(
-    'ambiguous-date',
-    `line ${unclear.line}: "${unclear.date}" can be ${asDmy} or ${asMdy}; add dates=dmy (day first) or dates=mdy (month first)`,
-    { line: unclear.line },
-  )
+  const problem = `line ${unclear.line}: "${unclear.date}" can be ${asDmy} or ${asMdy}`
+  throw new Refusal('ambiguous-date', `${problem}; add dates=dmy (day first) or dates=mdy (month first)`, {
+    line: unclear.line,
+    problem,
+  })
 }
 
 /** The day or month that a text names, without its time of day; null for anything else and for days that do not exist. */

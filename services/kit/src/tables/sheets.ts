@@ -1,6 +1,5 @@
 /** Chooses the sheet that has a list, and names the others. */
-import { printable } from '../printable.ts'
-import { excerpt, Refusal } from '../refusal.ts'
+import { excerpt, quoteNames, Refusal } from '../refusal.ts'
 import { isZip, zipNames, zipReader } from './archive.ts'
 import type { ListHeader } from './header.ts'
 import { tableText } from './table-text.ts'
@@ -47,9 +46,12 @@ export class SheetQuestion extends Refusal {
 
   constructor(message: string, sheets: readonly Sheet[]) {
     const choices = sheets.map(({ name }) => name)
-    super('which-sheet', `${message}: choose one of ${quote(sheets)} with --sheet, or save it as a file of its own`, {
-      sheets: choices.join('\n'),
-    })
+    super(
+      'which-sheet',
+      `${message}. You can choose ${quoteNames(choices, ' or ')}`,
+      { sheets: choices.join('\n') },
+      { remedies: [{ name: 'sheet', value: choices }] },
+    )
     this.question = { about: 'sheet', code: this.code, message, choices }
   }
 }
@@ -166,4 +168,4 @@ function describeOthers(chosen: SurveyedSheet, sheets: readonly SurveyedSheet[])
   return warnings
 }
 
-const quote = (sheets: readonly Sheet[]): string => sheets.map(({ name }) => `"${printable(excerpt(name))}"`).join(', ')
+const quote = (sheets: readonly Sheet[]): string => quoteNames(sheets.map(({ name }) => name))

@@ -1,9 +1,11 @@
 import { Refusal } from '../refusal.ts'
+import type { Remedy } from '../remedies.ts'
 import { isZip } from './archive.ts'
 import { createDecoder, type Decode } from './text.ts'
 import { workbookText } from './workbook.ts'
 
 const SAVE = 'save the table as CSV UTF-8 or as a workbook'
+const NAME_ENCODING: readonly Remedy[] = [{ name: 'encoding', value: true, isAlternative: true }]
 
 /** How files begin that hold tables in a form that is not read, and what to do with them. */
 const OTHERS: readonly { begins: readonly number[]; advice: string }[] = [
@@ -22,15 +24,15 @@ export const tableText = (bytes: Uint8Array, encoding?: string): string =>
 
 /** As `tableText`, for a table that another file names, such as a design. Every later reader must read it alike, so it is UTF-8. */
 export const namedTableText = (bytes: Uint8Array): string =>
-  isZip(bytes) ? workbookText(bytes) : createTableDecoder('utf-8', SAVE)(bytes, true)
+  isZip(bytes) ? workbookText(bytes) : createTableDecoder('utf-8', [])(bytes, true)
 
 /** Converts a table's file to UTF-8, for a reader that takes bytes. A workbook stays as it is. @throws Refusal */
 export const toUtf8 = (bytes: Uint8Array, encoding: string | undefined): Uint8Array =>
   encoding === undefined || isZip(bytes) ? bytes : new TextEncoder().encode(tableText(bytes, encoding))
 
 /** Creates the decoder of a table's text file. Its first piece must have the end of the first line. */
-export function createTableDecoder(encoding?: string, advice = `${SAVE}, or give --encoding`): Decode {
-  const decode = createDecoder(encoding, advice)
+export function createTableDecoder(encoding?: string, remedies = NAME_ENCODING): Decode {
+  const decode = createDecoder(encoding, SAVE, remedies)
   let endsLinesWithCr: boolean | undefined // as old spreadsheets for the Mac do
   return (piece, isLast) => {
     const other = endsLinesWithCr === undefined && OTHERS.find(({ begins }) => begins.every((b, i) => piece[i] === b))

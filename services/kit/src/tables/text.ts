@@ -1,5 +1,7 @@
 /** Turns bytes into text: UTF-8, or the encoding that the user names. No encoding is guessed. */
+
 import { excerpt, Refusal } from '../refusal.ts'
+import type { Remedy } from '../remedies.ts'
 
 /** The encodings that a page offers. Commands and settings take every label of `TextDecoder`. */
 export const USUAL_ENCODINGS: readonly string[] = [
@@ -27,7 +29,7 @@ export const isUndecodable = (error: unknown): error is Refusal & { details: { p
   error instanceof Refusal && 'problem' in error.details && ['which-encoding', 'not-text'].includes(error.code)
 
 /** Creates the decoder of one file. It drops a byte order mark. @param advice ends each refusal */
-export function createDecoder(label: string | undefined, advice: string): Decode {
+export function createDecoder(label: string | undefined, advice: string, remedies: readonly Remedy[] = []): Decode {
   const encoding = parseEncoding(label ?? 'utf-8')
   const decoder = new TextDecoder(encoding, { fatal: true })
   let [firstLine, isFirst] = [1, true]
@@ -35,7 +37,7 @@ export function createDecoder(label: string | undefined, advice: string): Decode
   function refuse(code: string, before: string, what: string): Refusal {
     const line = firstLine + countLineFeeds(before)
     const problem = `line ${line} ${what}`
-    return new Refusal(code, `${problem}: ${advice}`, { line, problem })
+    return new Refusal(code, `${problem}: ${advice}`, { line, problem }, { remedies })
   }
 
   return (piece, isLast) => {

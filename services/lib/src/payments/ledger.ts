@@ -3,6 +3,8 @@ import type { Template } from '@nexus/payments/formats/template'
 import { hasLedger, openLedger } from '@nexus/payments/store/ledger'
 import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
 import type { Store } from '@nexus/runtime/database/sqlite'
+import { throwForSdk } from '../remedies.ts'
+import { PAYMENT_OFFERS } from './remedies.ts'
 
 export interface LedgerParameters {
   /** The programme's ledger: a folder, or the URL of a PostgreSQL database. One action at a time can use a folder. */
@@ -22,11 +24,14 @@ export async function withLedger<T>(
     throw inputError('usage', 'expected { ledger }: the folder of the ledger, or the URL of its database')
   if (!mayCreate && !hasLedger(ledger))
     throw inputError('no-ledger', `there is no ledger in ${ledger}: import a list first`)
-  const store = openLedger(ledger, { keyFile: parameters.keyFile })
+  let store: Store | undefined
   try {
+    store = openLedger(ledger, { keyFile: parameters.keyFile })
     return await work(store, new Date().toISOString())
+  } catch (error) {
+    return throwForSdk(error, PAYMENT_OFFERS)
   } finally {
-    store.close()
+    store?.close()
   }
 }
 

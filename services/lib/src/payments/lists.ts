@@ -1,7 +1,8 @@
 import { printWarning } from '@nexus/kit/tables/list'
-import { findingText } from '@nexus/payments/formats/finding'
+import { findingAdvice } from '@nexus/payments/formats/finding'
 import { overviewOf } from '@nexus/payments/payouts/review/listing'
 import { reviewImport, reviewWarnings } from '@nexus/payments/payouts/review/review'
+import { release } from '@nexus/payments/people/lists/people-table'
 import { type Balance, balances } from '@nexus/payments/store/owed/balances'
 import { stateRate } from '@nexus/payments/store/rates'
 import { approveImport, rejectImport } from '@nexus/payments/transfers/approval'
@@ -9,8 +10,9 @@ import { readConnection } from '@nexus/payments/transfers/connections/connection
 import { importList } from '@nexus/payments/transfers/import-list'
 import { syncPayments } from '@nexus/payments/transfers/sync'
 import { type LedgerParameters, readListTemplate, requireName, withLedger } from './ledger.ts'
+import { paymentText, type RowProblem, toRowProblem } from './remedies.ts'
 
-export type { Balance }
+export type { Balance, RowProblem }
 
 export interface ListParameters {
   /** The content of a CSV or Excel file. */
@@ -22,22 +24,28 @@ export interface ListParameters {
   /** Whose IDs the list has, if each cooperative numbers its own members. */
   cooperative?: string
   sheet?: string
+  /** That of a text file, such as `windows-1252`. The default is UTF-8. */
+  encoding?: string
+  /** What stands before the decimals of amounts, if the list leaves that open. */
+  decimalMark?: '.' | ','
   /** Headers by field, such as `{ person: 'Member', phone: 'M-Pesa line' }`. */
   columns?: Record<string, string>
   /** The columns that are harmless, although they could hold a status, a remark, the amount or the number. */
   ignoreColumn?: readonly string[]
   /** One amount for everybody. */
   amount?: string
+  /** The rows that count, although they have a remark or an unknown status. */
+  releasedRows?: readonly number[]
   /** IDs that are held, and whose rows are right. */
   confirmed?: readonly string[]
   by: string
 }
 
-export interface RowProblem {
-  row: number
-  kind: string
-  problem: string
-}
+/** Returns the parameters of a list as its reader takes them. */
+export const toListChoices = <Parameters extends ListParameters>(parameters: Parameters) => ({
+  ...parameters,
+  corrections: parameters.releasedRows?.map(release),
+})
 
 /**
  * Makes a list's amounts owed. Importing it again adds only what has changed.
@@ -57,7 +65,7 @@ export function importPayments(
     parameters,
     (store, at) => {
       const outcome = importList(store, {
-        ...parameters,
+        ...toListChoices(parameters),
         template: readListTemplate(parameters),
         by: requireName(parameters),
         at,
@@ -65,7 +73,7 @@ export function importPayments(
       if (outcome.kind === 'question') throw outcome.error
       outcome.warnings.forEach(printWarning)
       const { number, people, total, known, replaced, problems } = outcome
-      return { number, people, total, known, replaced, problems }
+      return { number, people, total, known, replaced, problems: problems.map(toRowProblem) }
     },
     true,
   )
@@ -94,8 +102,8 @@ export function reviewPayments(parameters: LedgerParameters & { number: number }
       people,
       total,
       currency,
-      findings: review.findings.map(findingText),
-      warnings: reviewWarnings(review),
+      findings: review.findings.map(findingAdvice).map(paymentText),
+      warnings: reviewWarnings(review).map(paymentText),
       numbersFrom,
       exchange,
       list,
@@ -130,7 +138,7 @@ export function sendPayments(
       connection: readConnection(parameters.connection),
       number: parameters.number,
     })
-    return { problems, isUnclear, balances: balances(store) }
+    return { problems: problems.map(paymentText), isUnclear, balances: balances(store) }
   })
 }
 

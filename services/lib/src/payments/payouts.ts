@@ -25,9 +25,11 @@ import { type Address, type Client, getAddress, type Hex } from 'viem'
 import { signTypedData } from 'viem/actions'
 import { withFullScan } from '../actions/event-indexes.ts'
 import { connect, type NetworkParameters } from '../connect.ts'
+import { throwForSdk } from '../remedies.ts'
 import { connectSender, type WriteParameters } from '../write.ts'
 import { type LedgerParameters, readListTemplate, requireName, withLedger } from './ledger.ts'
-import type { ListParameters, RowProblem } from './lists.ts'
+import { type ListParameters, toListChoices } from './lists.ts'
+import { PAYMENT_OFFERS, type RowProblem, toRowProblem } from './remedies.ts'
 
 export interface VaultParameters extends NetworkParameters {
   /** The register's people with an account on chain. Their accounts follow from this key. */
@@ -64,7 +66,8 @@ export async function registerPeople(
   try {
     const sharesPhones = Boolean(parameters.confirmed?.length)
     const template = readListTemplate(parameters)
-    const read = (changes = {}) => readPayees(folder, bytes, template, { ...parameters, sharesPhones, ...changes })
+    const choices = toListChoices(parameters)
+    const read = (changes = {}) => readPayees(folder, bytes, template, { ...choices, sharesPhones, ...changes })
     let list = read()
     if (!existsSync(keyFile) && !existsSync(folder)) createVaultKey(keyFile)
     const vault = openVault(folder, keyFile)
@@ -80,14 +83,19 @@ export async function registerPeople(
       : withLedger(
           { ...parameters, ledger },
           store => {
-            list = withEarlierChanges(list, readRowChanges(store, { cooperative: parameters.cooperative }), {}, read)
+            list = withEarlierChanges(
+              list,
+              readRowChanges(store, { cooperative: parameters.cooperative }),
+              choices,
+              read,
+            )
             holdListedDeaths(store, vault, { ...request, rows: list.problemRows(), template })
             return enrol(vault, { ...request, people: list.read.people }, store)
           },
           true,
         ))
     list.warnings.forEach(printWarning)
-    const problems = [...list.read.problems, ...done.held]
+    const problems = [...list.read.problems, ...done.held].map(toRowProblem)
     if (parameters.asGroup && done.people.length > 0) {
       const { account } = await createListGroup(network, vault, parameters, done.people)
       return { people: done.people.map(({ person }) => ({ person, account })), problems }
@@ -101,7 +109,7 @@ export async function registerPeople(
     const people = done.people.map(({ person }, n) => ({ person, account: inboxes[n] as Address })) // each has one
     return { people, problems }
   } catch (error) {
-    throw refusalAsInputError(error, { file: 'the list' })
+    return throwForSdk(refusalAsInputError(error, { file: 'the list' }), PAYMENT_OFFERS)
   }
 }
 

@@ -186,7 +186,7 @@ export function pawaPay(
     },
     async give(_, bytes) {
       const rows = rowsOf(bytes)
-      if (!rows) return 'this is no file of `--provider pawapay`'
+      if (!rows) return 'this is no file of the template pawapay'
       const file = fileIdOf(bytes)
       const progress: Progress = (await loadProgress(notes, file, clock())) ?? {
         open: Object.fromEntries(rows.map(({ paymentid }) => [paymentid, {}])),

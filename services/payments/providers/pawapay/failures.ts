@@ -1,6 +1,6 @@
 import type { FailureCause } from '@nexus/payments/provider'
 
-const RETRY = 'import the list again with --retry'
+const RETRY = 'try again'
 
 /** The failure codes of https://docs.pawapay.io/v2/docs/failure_codes, two that other guides list, and three of our own, with what to do about each. */
 const FAILURES: Readonly<Record<string, string>> = {
@@ -13,7 +13,7 @@ const FAILURES: Readonly<Record<string, string>> = {
   PAWAPAY_WALLET_OUT_OF_FUNDS: `the wallet is empty: fill it, and ${RETRY}`,
   INVALID_AMOUNT: `the phone company takes no such decimals: round the amount, and ${RETRY}`,
   AMOUNT_OUT_OF_BOUNDS: `the amount is outside the limits of the phone company: correct it, and ${RETRY}`,
-  INVALID_CURRENCY: `the phone company does not pay this currency: correct --currency, and ${RETRY}`,
+  INVALID_CURRENCY: `the phone company does not pay this currency: use a provider with another currency, and ${RETRY}`,
   INVALID_PHONE_NUMBER: 'no phone company has this number: correct it, and import the list again',
   INVALID_PROVIDER: `your account cannot pay this phone company: ask pawaPay or correct the network, and ${RETRY}`,
   PROVIDER_TEMPORARILY_UNAVAILABLE: `the phone company is offline: wait, and ${RETRY}`,

@@ -30,7 +30,7 @@ function isOlder(cell: Cell, importedAt: string): boolean {
 }
 
 const olderText = (day: string): string =>
-  `pawaPay made this payout on ${day}, before this import, for another ledger. If this is a new payout, import the list with another --purpose. If it is the same one, two people record it as paid`
+  `pawaPay made this payout on ${day}, before this import, for another ledger. If this is a new payout, import the list with another purpose. If it is the same one, two people record it as paid`
 
 function answerIn(cell: Cell, payment: Known, { currency, importedAt }: { currency: string; importedAt: string }) {
   const status = cell('status').toUpperCase()

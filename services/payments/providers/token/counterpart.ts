@@ -306,7 +306,7 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
       if (problem) return problem
       const rows = rowsOf(bytes)
       const isOurs = rows?.every(({ account }) => isAddress(account, { strict: false }))
-      if (!rows || !isOurs) return 'this is no file of `--provider token`'
+      if (!rows || !isOurs) return 'this is no file of the template token'
       await reading(() => payAll(rows))
       return null
     },

@@ -137,7 +137,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       await guard?.beginPass()
       const single = await orders.pay(head).finally(() => runs?.see(head, finalBlock))
       const waiting = single.waiting.concat(runs?.listWaiting() ?? [])
-      const hint = runs ? ' (nexus fiat deposit --single-orders)' : ''
+      const hint = runs ? ' (in the deposit for single orders)' : ''
       const shortfalls = [...single.shortfalls.map(one => ({ ...one, hint })), ...(runs?.shortfalls() ?? [])]
       unclear = single.unread + refusedFiles
       const { counts, lateCount } = countOrders()

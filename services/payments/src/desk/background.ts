@@ -18,6 +18,7 @@ import { syncPayments } from '../transfers/sync.ts'
 import { readDeskImport } from './imports.ts'
 import { createJobs, waitAtMost } from './jobs.ts'
 import { discardOldLists } from './lists.ts'
+import { deskText, explainError } from './messages.ts'
 import { type ChainContact, connectPayouts, followPayouts, hasOrdersUnderWay } from './payouts.ts'
 import type { OfferMoney } from './season.ts'
 import type { Provider, Settings } from './settings.ts'
@@ -64,7 +65,7 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
 
   /** One failure stops nothing else. */
   function explain(error: unknown): string {
-    if (error instanceof NexusError) return error.message
+    if (error instanceof NexusError) return deskText(explainError(error))
     onError(error)
     return "an unexpected error: see the server's log"
   }
@@ -82,8 +83,13 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
     let isUnclear = false
     for (const which of released.length > 0 ? released : [{ fetchOnly: true }])
       try {
-        const synced = await syncPayments(store, { connection, clock: () => Date.parse(now()), ...which })
-        for (const problem of synced.problems) problems.add(problem)
+        const synced = await syncPayments(store, {
+          connection,
+          explain: explainError,
+          clock: () => Date.parse(now()),
+          ...which,
+        })
+        for (const problem of synced.problems) problems.add(deskText(problem))
         balance = synced.balance
         isUnclear ||= synced.isUnclear
       } catch (error) {

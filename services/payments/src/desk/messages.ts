@@ -1,52 +1,82 @@
+/** The desk's words for refusals and their remedies. */
+
+import { NexusError } from '@nexus/kit/errors'
+import { adviceOf } from '@nexus/kit/refusal'
+import {
+  type Advice,
+  adviceText,
+  type ChainRemedies,
+  type Offers,
+  type PaymentRemedies,
+  type SaleRemedies,
+  type TableRemedies,
+} from '@nexus/kit/remedies'
+import { causeOf } from '@nexus/runtime/rpc/failures'
 import { describeFailure } from '../transfers/connections/failure.ts'
 import { capital } from './parts.ts'
 
-/** How the system words a network's failure, such as `connect ECONNREFUSED 10.0.0.1:443`. */
-const NO_CONNECTION =
-  /(?:(?:connect|read|write|getaddrinfo) )?\bE(?:CONN[A-Z]+|NOTFOUND|AI_AGAIN|TIMEDOUT|HOSTUNREACH|NETUNREACH|PIPE)\b(?: [\w.:-]+[.:]\w+)?|socket hang up/g
+/** A remedy for which the page shows a form, a box or a button needs no words. */
+const HAS_CONTROL = null
 
-/** Errors of the ledger advise commands and flags. The page has its own way for each. */
-const ADVICE: readonly (readonly [RegExp, string])[] = [
-  [NO_CONNECTION, 'no connection'],
-  [/\b(?:GET|HEAD|POST|PUT) https?:\/\/([^/\s]+)\S*: no connection/g, 'there is no connection to $1'],
-  [/: (see )?`?nexus pay (show|send|approve)\b[^.]*$/, ''],
-  [/: give the name with --by$/, ''],
-  [/choose the list's (country and )?currency \(--[^)]*\)/, "choose a provider with the list's $1currency"],
-  [/, such as --source .*$/, ''],
-  [/import the list again with --retry/, 'try again'],
-  [/import the list again with --rests/, 'upload the list again, and tick "Pay the rests"'],
-  [/name its cooperative with --cooperative/, 'upload it with the name of its cooperative'],
-  [/correct --currency/, 'use a provider with another currency'],
-  [/another --purpose/, 'another purpose'],
-  [/see decisions\.csv in the manual/, 'open the payment'],
-  [/\. State it: nexus pay rate .*/, ': an officer enters it under Rules'],
-  [/: decide with `nexus pay screen (\d+)`/, ': an approver answers in import $1'],
-  [/\. `nexus pay screen \d+` names them/, ''],
-  [/, or import again with --provider-country/, ''],
-  [/^held, because /, ''],
-  [/: read it\. If the row is right, add --release-row .*$/, ''],
-  [/, or add --column status=$/, ''],
-  [/: if this is the same person, say so on the desk[^)]*/, ', so this may be the same person'],
-  [/\. If the row is right, confirm it on the desk or with --confirm ID/, ''],
-  [/add --column place=HEADER/, 'choose other columns'],
-  [/(choose one with --cover|sell with --id and --cover \w+)/, 'choose the offer when you upload the list'],
-  [/(?<=") \(0x\w{64}\)/g, ''],
-  [/sell with --cover \w+/, 'choose that offer when you upload the list'],
-  [/leave out --cover/, 'upload the list without choosing an offer'],
-  [/import the new one with nexus fiat import(?: FILE .* TEXT)?/, 'enter the new one on her page'],
-  [/sell to her with --id \(as shown\), --phone and --amount/, 'change her number on her page'],
-  [/(: see| or from) nexus fiat sales.*$/, ''],
-  [/pass `reversed: true`/, 'tick the box below'],
-  [/add --purpose with/g, 'enter a purpose with'],
-  [/add --purpose/g, 'enter the purpose'],
-]
+const OFFERS: Offers<Pick<ChainRemedies, 'acceptRisk'> & TableRemedies & PaymentRemedies & SaleRemedies> = {
+  acceptRisk: () => 'to go on anyway, tick the box below',
 
-/** A reason or advice of the ledger, in the page's words. */
-export const pageWords = (message: string): string =>
-  capital(ADVICE.reduce((words, [advice, other]) => words.replace(advice, other), message))
+  sheet: HAS_CONTROL,
+  encoding: HAS_CONTROL,
+  ignoreColumn: HAS_CONTROL,
 
-/** The same as a sentence. */
-export const pageMessage = (message: string): string => pageWords(message).replace(/(?<![.?!])$/, '.')
+  chooseColumn: () => 'choose other columns',
+  chooseColumns: HAS_CONTROL,
+  omitColumn: HAS_CONTROL,
+  amount: HAS_CONTROL,
+  decimalMark: HAS_CONTROL,
+  releaseRow: HAS_CONTROL,
+  confirmId: () => 'have the list imported with the command, which can confirm an ID',
+  cooperative: () => 'upload it with the name of its cooperative',
+  earlierCooperative: name => `upload the list with ${name ? `"${name}"` : 'nothing'} under Cooperative`,
+  purpose: purpose => `enter ${purpose === null ? 'another purpose' : `the purpose "${purpose}"`}`,
+  market: what => `choose a provider with the list's ${what}`,
+  providerCountry: null,
+  retry: () => 'try again',
+  stateRate: () => 'an officer enters it under Rules',
+  source: null,
+  otherName: null,
+  showImports: null,
+  approve: HAS_CONTROL,
+  send: HAS_CONTROL,
+  showHits: HAS_CONTROL,
+  decideHits: number => `an approver answers in import ${number}`,
 
-/** Why a payment failed, with words for a provider's code. */
-export const reasonWords = (reason: string): string => pageWords(describeFailure(reason))
+  confirmSale: HAS_CONTROL,
+  chooseOffer: offers =>
+    `choose the offer when you upload the list: ${offers.map(({ name }) => `"${name}"`).join(' or ')}`,
+  sellOffer: id =>
+    id === null ? 'upload the list without choosing an offer' : 'choose that offer when you upload the list',
+  sellSecondOffer: () => 'choose the offer when you upload the list',
+  changeNumber: () => 'enter the new one on her page',
+  sellAtNewNumber: () => 'change her number on her page',
+}
+
+/** Returns a reason with the desk's remedies, for a cell of a table. */
+export const deskText = (advice: Advice): string => capital(adviceText(OFFERS, advice))
+
+/** Returns the same as a sentence. */
+export const pageMessage = (advice: Advice): string => {
+  const text = deskText(advice)
+  return /[.?!]$/.test(text) ? text : `${text}.`
+}
+
+const NO_CONNECTION = /^E(?:CONN[A-Z]+|NOTFOUND|AI_AGAIN|TIMEDOUT|HOSTUNREACH|NETUNREACH|PIPE)$/
+
+/** Returns what an error says to an officer. The system's own words for a network's failure give way to plain ones. */
+export function explainError(error: NexusError): Advice {
+  const failure = causeOf(error, (at): at is NodeJS.ErrnoException => NO_CONNECTION.test(`${Object(at).code}`))
+  if (!failure) return adviceOf(error)
+  const request = causeOf(error, (at): at is NexusError => at instanceof NexusError && at.code === 'peer-unreachable')
+  const host = request && URL.parse(`${request.details['url']}`)?.host
+  if (host) return error.message.replace(request.message, `there is no connection to ${host}`)
+  return error.code === 'chain-unavailable' ? 'the chain did not answer: no connection' : adviceOf(error)
+}
+
+/** Says why a payment failed, with words for a provider's code. */
+export const reasonWords = (reason: string): string => deskText(describeFailure(reason))

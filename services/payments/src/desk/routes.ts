@@ -1,4 +1,5 @@
 /** INV-PAY-31: every request passes here. It needs a login, a session and the route's role; a form needs its proof too. */
+
 import { createHash } from 'node:crypto'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
@@ -10,7 +11,7 @@ import { type Kind, logAccess } from './access-log.ts'
 import type { Background } from './background.ts'
 import { button, createForms, type Forms, hidden, MAX_UPLOAD_BYTES, parseMultipart, Submission } from './forms.ts'
 import { type Frame, type Page, renderPage } from './layout.ts'
-import { pageMessage } from './messages.ts'
+import { explainError, pageMessage } from './messages.ts'
 import { actions, type Content, linkButton, text } from './parts.ts'
 import type { Sessions } from './sessions.ts'
 import type { Settings } from './settings.ts'
@@ -111,7 +112,7 @@ export function describeFailure(error: unknown): { status: number; code: string;
   if (!(error instanceof NexusError)) throw error
   const isBusy = error instanceof NexusError && error.exitCode === ExitCode.tryAgain
   const status = error.code.startsWith('no-such-') ? 404 : error.code === 'throttled' ? 429 : isBusy ? 503 : 409
-  return { status, code: error.code, problem: pageMessage(error.message) }
+  return { status, code: error.code, problem: pageMessage(explainError(error)) }
 }
 
 export const failurePage = (status: number): Page => ({

@@ -54,7 +54,8 @@ function withSuggestion(question: ListQuestion, { columns }: Upload['answers']):
 export function readRows(visit: Visit, { bytes, answers }: Upload): SaleList | ListQuestion {
   const { bridge, template } = requireProgramme(visit)
   try {
-    return readSaleList(bridge.vault.folder, bytes, template, answers)
+    const earlier = readRowChanges(visit.store, { cooperative: answers.cooperative })
+    return readSaleList(bridge.vault.folder, bytes, template, { ...answers, earlier })
   } catch (error) {
     if (error instanceof Question || error instanceof SheetQuestion) return withSuggestion(error.question, answers)
     throw error

@@ -21,7 +21,7 @@ export const deskSchema = z.strictObject({
   url: url.optional(),
   practiceWallet: z
     .string()
-    .regex(/^http:\/\/127\.0\.0\.1:\d+\/wallet$/, 'the wallet of `nexus up --world`')
+    .regex(/^http:\/\/127\.0\.0\.1:\d+\/wallet$/, 'the wallet of a practice world')
     .optional(),
   providers: z
     .record(

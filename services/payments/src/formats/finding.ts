@@ -1,3 +1,5 @@
+import type { Advice, Remedy } from '@nexus/kit/remedies'
+
 /** A reason why an import cannot be approved. It names rows, never people. */
 export interface Finding {
   check: 'rule' | 'provider' | 'rate' | 'register'
@@ -5,6 +7,7 @@ export interface Finding {
   text: string
   /** Why the check could not be made, such as a missing exchange rate. Null if it was made and failed. */
   problem: string | null
+  remedies?: readonly Remedy[]
   /** How many payments it concerns; 0 for the import as a whole. */
   count: number
   /** The first of their rows. */
@@ -19,6 +22,11 @@ export function findingText({ check, text, problem, count, rows }: Finding): str
   if (check !== 'rule') return `${text}${where}${problem === null ? '' : `: ${problem}`}`
   return problem === null ? `Breaks the rule "${text}"${where}` : `Cannot check the rule "${text}"${where}: ${problem}`
 }
+
+export const findingAdvice = (finding: Finding): Advice => ({
+  reason: findingText(finding),
+  remedies: finding.remedies,
+})
 
 /** Counts a row under the finding with this text. Without a text, the row is in order. */
 export function addFinding(

@@ -147,7 +147,7 @@ export function readTemplate(
   if (changes.country !== undefined)
     throw inputError(
       'bad-option',
-      `--country is for phone numbers, and ${file} is the account of a bank: leave it out`,
+      `a country is given only for phone numbers, and ${file} is the account of a bank: leave it out`,
       {
         file,
       },

@@ -1,6 +1,8 @@
 /** Turns what a person is owed into payments. It is the one rule for a run's lines and for single orders. */
+
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Hex } from 'viem'
 import { REPORT_DAYS, readVoucherAccount, type VoucherTerms } from '../formats/cash/account.ts'
 import { currencyDecimals, moneyText } from '../formats/currency.ts'
@@ -80,10 +82,11 @@ function requireOutlasted(voucher: VoucherTerms, answerBy: number, currency: str
     throw inputError('wrong-template', `the vouchers are in ${voucher.currency}: use a template with that currency`)
   if (answerBy >= voucher.minAnswerBy) return
   const days = Math.ceil((voucher.minAnswerBy - answerBy) / 86_400)
-  throw inputError(
+  throw refusal(
     'voucher-outlasts-order',
-    `the orders must last ${REPORT_DAYS} days longer than their vouchers, which expire on ${voucher.expires}: raise --answer-days by ${days}, or order later. An order lasts at most 90 days`,
+    `the orders must last ${REPORT_DAYS} days longer than their vouchers, which expire on ${voucher.expires}. An order lasts at most 90 days: order later`,
     { days },
+    [{ name: 'answerLater', value: days, isAlternative: true }],
   )
 }
 

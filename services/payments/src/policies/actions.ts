@@ -37,7 +37,7 @@ export function requirePolicy(store: Store, typed: string): Policy {
   const policy = number && getPolicy(store, number)
   if (policy) return policy
   const problem = number ? `there is no policy ${number}` : 'this policy number has a typing error'
-  throw inputError('no-such-policy', `${problem}: copy it from her SMS or from nexus fiat sales --policies FILE`)
+  throw inputError('no-such-policy', `${problem}: copy it from her SMS or from the list of policies`)
 }
 
 /** What is left out stays as it is. `sumAmount` is her whole sum. */
@@ -124,7 +124,10 @@ export function cancelPolicy(deps: SellerDeps, typed: string, by: string): Cance
     throw inputError('cover-bought', `the cover of ${number} is bought and cannot be cancelled: its sum can only rise`)
   })
   if (unclear[0])
-    throw inputError('sale-unclear', `sale ${unclear[0].id} may be bought, so nothing goes back: see nexus fiat sales`)
+    throw inputError(
+      'sale-unclear',
+      `sale ${unclear[0].id} may be bought, so nothing goes back: an officer must check it`,
+    )
   const prepaid = revoked.filter(({ payer }) => payer)
   return { refundAmount: total(revoked, 'paidAmount'), prepaidAmount: total(prepaid, 'priceAmount') }
 }

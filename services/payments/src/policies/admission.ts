@@ -1,4 +1,5 @@
 /** INV-PREM-4, INV-PREM-6: who may buy what. Lists, the desk, USSD, the shop and late premiums all ask here. */
+import type { Remedy } from '@nexus/kit/remedies'
 import type { Hex } from 'viem'
 import { moneyText } from '../formats/currency.ts'
 import { OTHERS_NUMBER } from '../people/register/identity.ts'
@@ -107,8 +108,8 @@ function checkPlace(deps: SellerDeps, found: Case): Objection | null {
   if (other !== undefined) {
     const fact = `this ID or number has a cover for ${readPlace(terms(other.cover))} this season`
     if (!applicant.place) return held('other-place', fact)
-    const problem = `${fact}, which cannot be moved. For a second one, sell with --id and --cover ${cover}`
-    return { reason: 'other-place', problem }
+    const remedy = { name: 'sellSecondOffer', value: cover, when: 'she wants a second one' } as const
+    return { reason: 'other-place', problem: `${fact}, which cannot be moved`, remedies: [remedy] }
   }
   const listed = found.channel === 'self' ? findListedPlace(deps, found) : undefined
   return listed === undefined ? null : { reason: 'other-place', problem: `this person is listed in ${listed}` }
@@ -148,7 +149,7 @@ function findObjections(deps: SellerDeps, admission: Admission, isConfirmed: boo
   return checks.flatMap(check => check(deps, found) ?? [])
 }
 
-export const CONFIRM = 'If the row is right, confirm it on the desk or with --confirm ID'
+export const CONFIRM: readonly Remedy[] = [{ name: 'confirmSale', value: true, when: 'the row is right' }]
 
 /** Call it in the transaction that stores the sale. */
 export function admit(deps: SellerDeps, admission: Admission): Objection | Admitted {
@@ -163,7 +164,7 @@ export function admit(deps: SellerDeps, admission: Admission): Objection | Admit
   if (!first.isHeld) return first
   // One confirmation answers them all, so the officer sees them all.
   const doubts = objections.flatMap(({ isHeld, problem }) => (isHeld ? problem : []))
-  return held(first.reason, `held, because ${doubts.join(', and ')}. ${CONFIRM}`)
+  return { ...held(first.reason, doubts.join(', and ')), remedies: CONFIRM }
 }
 
 /** Why a person cannot buy or top up this cover herself, whatever the sum. */

@@ -2,7 +2,7 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { readScope } from '../people/register/identity.ts'
 import type { Vault } from '../people/vault/types.ts'
 import { bookNowMs } from '../store/calendar.ts'
-import { causeOf } from './causes.ts'
+import { causeOfStored } from './causes.ts'
 import { addEvent } from './events.ts'
 import { addPolicy, changePolicy, derivePolicyNumber, getPolicy, type Policy } from './policies.ts'
 import type { Sale } from './premiums/sale-types.ts'
@@ -43,7 +43,7 @@ function deriveFacts(sale: Sale, atMs: number): Change {
     paidMs: sale.paidAmount > 0n ? atMs : null,
     boughtMs: state === 'covered' || reason.startsWith('the cover is bought') ? atMs : null,
     refundedMs: state === 'refunded' ? atMs : null,
-    cause: isEnded(sale) || state === 'refunding' ? causeOf(reason) : '',
+    cause: isEnded(sale) || state === 'refunding' ? causeOfStored(reason) : '',
     // An upgrade must not text people about old requests.
     told: state === 'declined' ? state : sale.told,
   }

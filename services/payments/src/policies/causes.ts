@@ -11,7 +11,8 @@ const OF_PROVIDER: Partial<Record<FailureCause, Reason>> = {
   'bad-amount': 'bad-sum',
 }
 
-const OF_SELLER: readonly (readonly [RegExp, Reason])[] = [
+/** These are the words of those releases, and do not follow today's. */
+const STORED_WORDS: readonly (readonly [RegExp, Reason])[] = [
   [/^the pool has no capital/, 'no-capital'],
   [/sold out|budget is empty/, 'sold-out'],
   [/^the sale (has|is|closes) |^sales are paused|^all sales have ended/, 'sale-closed'],
@@ -19,10 +20,12 @@ const OF_SELLER: readonly (readonly [RegExp, Reason])[] = [
   [/which is not the price/, 'wrong-amount'],
 ]
 
-/** The type of the reason for which a sale ended: a provider's code, or the seller's words, which are all that earlier releases kept. */
-export function causeOf(reason: string): Reason {
-  const own = OF_SELLER.find(([words]) => words.test(reason))
-  if (own) return own[1]
+/** Returns the cause for a provider's refusal, by the provider's code. */
+export function causeOfFailure(reason: string): Reason {
   const { code, cause } = explainFailure(reason)
   return code === '' ? 'not-bought' : (OF_PROVIDER[cause] ?? 'payment-failed')
 }
+
+/** Returns the cause of a sale that an earlier release stored with its sentence alone. */
+export const causeOfStored = (reason: string): Reason =>
+  STORED_WORDS.find(([words]) => words.test(reason))?.[1] ?? causeOfFailure(reason)

@@ -14,7 +14,7 @@ export const PAID_LATE = 'the payment arrived after the sale was declined'
 
 /** It counts if it pays for exactly what her policy still lacks. A newer request to her phone then ends. Call it in a transaction. */
 export function takeLatePremium({ store, clock }: Pick<SellerDeps, 'store' | 'clock'>, late: Sale): Change {
-  const refund: Change = { state: 'refunding', reason: PAID_LATE }
+  const refund: Change = { state: 'refunding', reason: PAID_LATE, cause: 'paid-late' }
   const policy = late.policy ? getPolicy(store, late.policy) : undefined
   if (!policy) return refund
   const sales = policySales(store, policy.number)

@@ -1,4 +1,5 @@
 /** Compares a row with what the book has of its person. Only the difference is done. */
+import type { Remedy } from '@nexus/kit/remedies'
 import type { Hex } from 'viem'
 import { moneyText } from '../formats/currency.ts'
 import {
@@ -31,7 +32,7 @@ export interface NewSale {
 }
 
 export type Plan =
-  | { kind: 'known'; sale: Sale; warning?: string }
+  | { kind: 'known'; sale: Sale; warning?: string; remedies?: readonly Remedy[] }
   /** `details`: her name or national ID. `number`: after the purchase. `undo`: a top-up that is not bought. */
   | { kind: 'details' | 'number' | 'undo'; sale: Sale }
   | NewSale
@@ -69,7 +70,7 @@ type Case = ReturnType<typeof readCase>
 function checkIdentity({ request, buyer, entries, newest, isFixed }: Case): Objection | null {
   const listed = { name: buyer.name ?? '', to: buyer.phone, nationalId: buyer.nationalId }
   if (newest && isStranger(newest, listed) && (isFixed || request.channel !== 'policy'))
-    return { reason: 'other-person', problem: `${STRANGER}. ${OWN_IDS}` }
+    return { reason: 'other-person', problem: STRANGER, remedies: [OWN_IDS] }
   const problem = 'the vault has two people under this ID: say whose it is with nexus fiat import'
   return hasCollision(entries) ? { reason: 'other-person', problem } : null
 }
@@ -98,9 +99,11 @@ function planEnded({ request: { channel, retry, payer }, buyer }: Case, sale: Sa
     return (isEnded(sale) || sale.state === 'closed') && (retry || (payer && !sale.payer)) ? null : known
   if (buyer.isConfirmed) return null
   if (sale.cause === 'cancelled')
-    return retry && channel !== 'list' ? null : { ...known, warning: `an officer cancelled this sale. ${CONFIRM}` }
-  const problem = `held, because this row was corrected since. ${CONFIRM}`
-  return channel === 'list' ? { reason: 'replaced', problem, isHeld: true } : null
+    return retry && channel !== 'list'
+      ? null
+      : { ...known, warning: 'an officer cancelled this sale', remedies: CONFIRM }
+  const problem = 'this row was corrected since'
+  return channel === 'list' ? { reason: 'replaced', problem, remedies: CONFIRM, isHeld: true } : null
 }
 
 function planRepeat(found: Case): Plan | Objection | null {
@@ -135,14 +138,20 @@ function planNumber(found: Case, replaced: readonly Sale[]): Plan | Objection | 
     isPhoneId(buyer.person) ||
     (buyer.name && insuredName(entries)) ||
     (buyer.nationalId && newest.nationalId)
-  const doubt = `held, because this ID has a sale at another number, and no name shows that it is the same person. ${CONFIRM}`
-  if (isMistyped) return isHers || !own.some(isLive) ? null : { reason: 'other-number', problem: doubt, isHeld: true }
+  const doubt = 'this ID has a sale at another number, and no name shows that it is the same person'
+  if (isMistyped)
+    return isHers || !own.some(isLive)
+      ? null
+      : { reason: 'other-number', problem: doubt, remedies: CONFIRM, isHeld: true }
   const sale = attempts.findLast(one => isBought(one) && one.totalAmount === buyer.sumAmount)
   const isClear = isHers && !entries.some(({ to }) => to === buyer.phone)
   if (sale && (isDirect || isClear)) return { kind: 'number', sale }
   const template = found.country === 'KE' ? 'mobile-money' : `mobile-money:${found.country}`
-  const problem = `the vault has another number for this ID, which cannot be changed by this row. If the person has changed it, import the new one with nexus fiat import FILE --template ${template} --consent TEXT`
-  return { reason: 'other-number', problem }
+  return {
+    reason: 'other-number',
+    problem: 'the vault has another number for this ID, which cannot be changed by this row',
+    remedies: [{ name: 'changeNumber', value: template, when: 'the person has changed it' }],
+  }
 }
 
 /** An officer's row replaces what is under way, and ended sales that said something else: a late premium for those goes back. */

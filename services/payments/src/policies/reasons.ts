@@ -1,3 +1,5 @@
+import type { Remedy } from '@nexus/kit/remedies'
+
 /** Why a person is not insured, in words for officers. */
 export const reasonTexts = {
   // Her sale is under way.
@@ -43,6 +45,7 @@ export interface Objection {
   reason: Reason
   /** What is wrong and what to do, for the officer. */
   problem: string
+  remedies?: readonly Remedy[] | undefined
   /** An officer can confirm the row as it is. */
   isHeld?: boolean
 }

@@ -70,6 +70,7 @@ export function readSaleList(
       sumAmount: 0n,
       reason: status ?? reasonOf(found),
       problem: found.problem,
+      remedies: found.remedies,
     }
   })
   // Which of two rows with one ID is right, nobody can tell. Without IDs, the reader does not see two spellings of one number.
@@ -210,8 +211,10 @@ export async function sellList(client: PolicyClient, list: SaleRows, request: Li
   const earlier = isList && payer ? await readEarlier(client, summary, request) : []
   const { buyers: clear, held, missing } = compareMembers(list.buyers, earlier, request.cooperative)
   const listed = [...clear, ...held.filter(({ person }) => isConfirmed(person))]
-  const doubt = { reason: 'same-person', problem: MAYBE_CORRECTED, isHeld: true } as const
-  const refused = [...list.refused, ...held.flatMap(one => (isConfirmed(one.person) ? [] : { ...one, ...doubt }))]
+  const refused = [
+    ...list.refused,
+    ...held.flatMap(one => (isConfirmed(one.person) ? [] : { ...one, ...MAYBE_CORRECTED })),
+  ]
 
   const hasPlaces = summary.hasPools && (await usesPlaces(client, list, cover))
   const findRepeats = repeatFinder(listed)
@@ -223,15 +226,15 @@ export async function sellList(client: PolicyClient, list: SaleRows, request: Li
   }))
   const context = { cover, consent, by, payer }
   // A row without a name and a number, such as the list's total, is nobody.
-  const people = refused.filter(({ name, phone }) => name || phone).map(({ row: _, ...one }) => one)
+  const people = refused.filter(({ name, phone }) => name || phone).map(({ row: _, remedies: _shown, ...one }) => one)
   if (!isTrial) await client.keepRefusals(context, people)
   const usualAmount = findUsualAmount(list.buyers.map(({ sumAmount }) => ({ amount: sumAmount, count: 1 })))
   const channel = isList ? 'list' : undefined
   const outcomes = await client.start({ ...context, usualAmount, isByPlace, buyers, channel, retry, isTrial })
   const rows = [
     ...outcomes.map((outcome, n) => toSoldRow(listed[n] ?? {}, outcome)),
-    ...refused.map(({ reason, problem, isHeld = false, ...one }) =>
-      toSoldRow(one, { kind: 'refused', reason, problem, isHeld }),
+    ...refused.map(({ reason, problem, remedies, isHeld = false, ...one }) =>
+      toSoldRow(one, { kind: 'refused', reason, problem, isHeld, ...(remedies && { remedies }) }),
     ),
   ]
   return sumRows(

@@ -121,7 +121,7 @@ function startSale(
     for (const policy of new Set(replaced.flatMap(one => one.policy ?? []))) {
       const [unclear] = revokeSales(deps, policy, 'replaced', row.request.by).unclear
       if (unclear)
-        return refuse({ reason: 'unclear', problem: `sale ${unclear.id} may be bought: see nexus fiat sales` })
+        return refuse({ reason: 'unclear', problem: `sale ${unclear.id} may be bought: an officer must check it` })
     }
     keepSale(deps, row, sale, rate)
   }
@@ -142,7 +142,8 @@ function commit(deps: SellerDeps, prepared: Prepared, { rate }: SoldOffer, catal
   if ('problem' in plan) return refuse(plan)
   let outcome: Started
   if (plan.kind === 'sale') outcome = startSale(deps, prepared, plan, rate)
-  else if (plan.kind === 'known') outcome = accept('known', plan.sale, plan.warning)
+  else if (plan.kind === 'known')
+    outcome = { ...accept('known', plan.sale, plan.warning), ...(plan.remedies && { remedies: plan.remedies }) }
   else outcome = { ...accept('corrected', plan.sale), change: plan.kind }
   if (row.request.isTrial || 'problem' in outcome) return outcome
   if (plan.kind === 'known') fillGaps(deps, row)

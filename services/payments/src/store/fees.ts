@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { listReadings } from '../formats/currency.ts'
 
@@ -50,13 +51,16 @@ export function stateFees(
     number,
   )
   if (!found)
-    throw inputError('not-sent', `this ledger has sent no import ${number}: see \`nexus pay show\``, { number })
+    throw refusal('not-sent', `this ledger has sent no import ${number}`, { number }, [
+      { name: 'showImports', value: true },
+    ])
   const text = stated.amount.trim().toUpperCase()
   const currency = /^[A-Z]{3}|[A-Z]{3}$/.exec(text)?.[0] ?? found.currency
   const [units, other] = listReadings(text, currency)
   if (units === undefined || units < 0n || other !== undefined)
     throw inputError('bad-amount', `invalid amount "${stated.amount}": write it like 1250, 12.50 or "12 USD"`)
-  if (source === '') throw inputError('no-source', 'say where the fees are from, such as --source "invoice 17"')
+  if (source === '')
+    throw refusal('no-source', 'say where the fees are from', {}, [{ name: 'source', value: 'invoice 17' }])
   store.run(
     'INSERT INTO stated_fees (import, amount, currency, source, statedBy, statedAt) VALUES (?, ?, ?, ?, ?, ?)',
     number,

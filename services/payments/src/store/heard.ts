@@ -96,7 +96,8 @@ export function hear(store: Store, payment: string, news: Said & Partial<Heard>)
 }
 
 const BOTH = 'the bank accepted its file, and also rejected it. Ask the bank, and do not pay again'
-export const DECIDE = 'If it cannot tell, two people can decide: see decisions.csv in the manual'
+export const DECIDE =
+  'If it cannot tell, two people can decide: open the payment on the desk, or see decisions.csv in the manual'
 
 function problemOf(store: Store, id: string, { said }: Said, before: PaymentState, heard: readonly Heard[]) {
   const state = stateOf(heard)

@@ -1,5 +1,6 @@
 import { accessSync, closeSync, constants, existsSync, mkdirSync, openSync } from 'node:fs'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { isPostgresUrl, openPostgres } from '@nexus/runtime/database/postgres'
 import { openStore, type Store, type StoreOptions } from '@nexus/runtime/database/sqlite'
 import type { NameCheck, NameResult } from '../formats/name-check.ts'
@@ -294,9 +295,14 @@ export function attempt<T>(store: Store, isTrial: boolean, work: () => T): T {
 export function importOf(store: Store, number: number): ImportRow & { layout: Template } {
   const found = store.get<ImportRow>('SELECT * FROM imports WHERE number = ?', number)
   if (!found)
-    throw inputError('no-such-import', `there is no import ${number} in this ledger: see \`nexus pay show\``, {
-      number,
-    })
+    throw refusal(
+      'no-such-import',
+      `there is no import ${number} in this ledger`,
+      {
+        number,
+      },
+      [{ name: 'showImports', value: true }],
+    )
   return { ...found, layout: JSON.parse(found.template) as Template } // written by `importPeople`
 }
 

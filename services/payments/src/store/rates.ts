@@ -1,5 +1,6 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../formats/currency.ts'
 import { isDay } from '../formats/day.ts'
@@ -46,7 +47,7 @@ export function stateRate(
   if (!isDay(day) && !isDay(`${day}-01`))
     throw inputError('bad-day', `invalid day "${day}": expected one such as 2026-05-04, or a month such as 2026-05`)
   if (source === '')
-    throw inputError('no-source', 'say where the rate is from, such as --source "Central Bank of Kenya"')
+    throw refusal('no-source', 'say where the rate is from', {}, [{ name: 'source', value: 'Central Bank of Kenya' }])
   store.run(
     'INSERT INTO rates (day, base, quote, rate, source, statedBy, statedAt) VALUES (?, ?, ?, ?, ?, ?, ?)',
     day,

@@ -1,6 +1,8 @@
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { joinAdvice } from '@nexus/kit/remedies'
 import type { Store } from '@nexus/runtime/database/sqlite'
-import { type Finding, findingText } from '../formats/finding.ts'
+import { type Finding, findingAdvice } from '../formats/finding.ts'
 import { plainText } from '../formats/same-person.ts'
 import { reviewRate } from '../payouts/review/rate.ts'
 import { deathFindings } from '../people/payees/dead-orders.ts'
@@ -105,10 +107,8 @@ export function markApproved(store: Store, number: number, by: string, at: strin
 export function requirePassed(number: number, check: ApprovalCheck): ApprovalCheck {
   const { findings } = check
   if (findings.length === 0) return check
-  throw inputError('not-allowed', `import ${number} cannot be approved. ${findings.map(findingText).join('. ')}`, {
-    number,
-    findings,
-  })
+  const { reason, remedies } = joinAdvice([`import ${number} cannot be approved`, ...findings.map(findingAdvice)])
+  throw refusal('not-allowed', reason, { number, findings }, remedies)
 }
 
 /** An import that waits, and that another person than `by` imported. */
@@ -116,12 +116,15 @@ export function requireApprovable(store: Store, number: number, by: string, answ
   const found = importOf(store, number)
   refuseReplaced(found)
   if (found.approvedAt !== null)
-    throw inputError('already-approved', `import ${number} is approved already: nexus pay send ${number}`, { number })
+    throw refusal('already-approved', `import ${number} is approved already`, { number }, [
+      { name: 'send', value: number },
+    ])
   if (plainText(found.importedBy) === plainText(by))
-    throw inputError(
+    throw refusal(
       'same-person',
-      `import ${number} must be ${answer} by somebody else than the person who imported it: give the name with --by`,
+      `import ${number} must be ${answer} by somebody else than the person who imported it`,
       { number },
+      [{ name: 'otherName', value: true }],
     )
   return found
 }
@@ -132,9 +135,14 @@ export function refuseReplaced({ number, isReplaced, refusedBy, agent }: ImportR
     throw inputError('rejected', `${refusedBy} rejected import ${number}: correct the list, and import it again`, {
       number,
     })
-  throw inputError('replaced', `import ${number} was replaced by a later one of the same payout: nexus pay show`, {
-    number,
-  })
+  throw refusal(
+    'replaced',
+    `import ${number} was replaced by a later one of the same payout`,
+    {
+      number,
+    },
+    [{ name: 'showImports', value: true }],
+  )
 }
 
 const MAX_REASON = 1_000

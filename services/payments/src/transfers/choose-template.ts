@@ -1,4 +1,4 @@
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { usesCurrency } from '../formats/country.ts'
 import { isBank, paysCash, paysPhones, readTemplate, type Template, usesValue } from '../formats/template.ts'
 import { templateProvider } from './connections/provider-kind.ts'
@@ -26,9 +26,10 @@ export function chooseTemplate(provider: string, changes: NonNullable<Parameters
   // A template that pays a foreign currency at home, such as dollars in Kenya, is not bound to a country.
   if (!isBank(own) && !usesCurrency(own.country, currency)) return template
   if (isOnChain || usesCurrency(country, currency) || (!isBank(own) && own.country === country)) return template
-  throw inputError(
+  throw refusal(
     'which-currency',
-    `the template pays in ${currency}, which is not the currency of ${country}. Say in which currency the amounts are: add --currency and its code ("currency" in a settings file), even if it is ${currency}`,
+    `the template pays in ${currency}, which is not the currency of ${country}. Say in which currency the amounts are ("currency" in a settings file), even if it is ${currency}`,
     { country, currency },
+    [{ name: 'market', value: 'currency' }],
   )
 }

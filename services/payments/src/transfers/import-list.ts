@@ -26,7 +26,7 @@ import { checkApproval } from './approval.ts'
 import { type Imported, type ImportRequest, importPeople } from './import.ts'
 
 export interface ListRequest
-  extends Omit<ListChoices, 'kept'>,
+  extends Omit<ListChoices, 'kept' | 'earlier'>,
     Pick<ImportRequest, 'template' | 'by' | 'at' | 'firstDay' | 'list' | 'rests' | 'confirmed'> {
   bytes: Uint8Array
   /** Its name, which is the purpose unless one is given. */
@@ -98,7 +98,9 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
       ? NO_CHANGES
       : findEarlierChanges(ledger, { ...request, purpose })
   const corrections = [...carried.corrections, ...(request.corrections ?? [])]
-  const { read, table, sheet, warnings, otherPhones } = readList(bytes, template, { ...request, corrections, kept })
+  const earlier = typeof ledger === 'function' ? [] : readRowChanges(ledger, { ...request, purpose })
+  const choices = { ...request, corrections, kept, earlier }
+  const { read, table, sheet, warnings, otherPhones } = readList(bytes, template, choices)
   warnings.push(...warnOfCarried(carried))
   remarkCarried(read, carried)
   const store = typeof ledger === 'function' ? ledger() : ledger

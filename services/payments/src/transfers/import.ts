@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store, Value } from '@nexus/runtime/database/sqlite'
 import { ibanProblem, looksLikeIban, usesIban } from '../formats/iso20022/iban.ts'
 import { latinText } from '../formats/iso20022/latin.ts'
@@ -88,9 +89,9 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   const purpose = knownPurpose(store, request.purpose)
   requireNotErased(store, purpose)
   if (paysVouchers(template))
-    throw inputError('wrong-template', 'this template is for `nexus fiat`: use --provider cash')
+    throw refusal('wrong-template', 'this template is for `nexus fiat`', {}, [{ name: 'template', value: 'cash' }])
   if (paysCash(template) && request.firstDay !== undefined)
-    throw inputError('bad-option', 'cash has no waves: leave out --first-day, and release each cell on its day')
+    throw inputError('bad-option', 'cash has no waves: give no first day, and release each cell on its day')
   if (isBank(template)) {
     requireLatin(purpose)
     requireValidDebtor(template.debtor.account)
@@ -253,10 +254,11 @@ function withScreening(store: Store, template: Template, earlier: readonly Impor
 function requireLatin(purpose: string): void {
   const text = latinText(purpose)
   if (!text || text.length > 140)
-    throw inputError(
+    throw refusal(
       'bad-purpose',
-      `banks do not take "${purpose}" as the purpose: add --purpose with at most 140 Latin letters and digits`,
+      `banks do not take "${purpose}" as the purpose, which must have at most 140 Latin letters and digits`,
       { purpose },
+      [{ name: 'purpose', value: null }],
     )
 }
 
@@ -300,9 +302,13 @@ function refuseOtherPurpose(store: Store, { people, isPurposeGiven }: ImportRequ
   const found = findListed(store, store.all<ImportRow>('SELECT * FROM imports ORDER BY number'), people)
   if (!found) return
   const { count, first } = found
-  throw inputError(
+  throw refusal(
     'which-purpose',
-    `${count} of these people were imported before, by their number or ID, such as in import ${first.number}. If this is the same payout, corrected, add --purpose "${first.purpose}". If they are to be paid once more, add --purpose with a new name`,
+    `${count} of these people were imported before, by their number or ID, such as in import ${first.number}`,
     { import: first.number, purpose: first.purpose, people: count },
+    [
+      { name: 'purpose', value: first.purpose, when: 'this is the same payout, corrected' },
+      { name: 'purpose', value: null, when: 'they are to be paid once more' },
+    ],
   )
 }

@@ -1,3 +1,4 @@
+import type { Remedy } from '@nexus/kit/remedies'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
 import { personKey, plainText, retypedKey, targetKey } from '../formats/same-person.ts'
@@ -129,7 +130,7 @@ export function planPayments(
     const kind = strangers.get(place)
     const alias = refused ? undefined : aliases.get(place)
     if (kind && change === undefined && !refused) {
-      plan.problems.push({ row, kind, column: 'person', problem: `${STRANGER}. ${OWN_IDS}` })
+      plan.problems.push({ row, kind, column: 'person', problem: STRANGER, remedies: [OWN_IDS] })
       if (!other) plan.held.push({ row, person: person.person, amount: person.amount, kind: 'duplicate' })
     } else if (rest && request.rests && change === '' && !isWaiting(rest, imports)) {
       plan.planned.push({ ...person, amount: countRest(rest) })
@@ -142,11 +143,15 @@ export function planPayments(
       const problem = `the number of ${other}, which has another ID: correct the ID or the number`
       plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
     } else if (alias && (!scopes.has(readScope(alias.person)) || unlisted.get(personKey(alias.person)))) {
-      const problem = `the person of row ${alias.row} of import ${alias.import}, by her name with her member ID or earlier number: use the ID and --cooperative of that import. A namesake needs an ID and a number of her own`
-      plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
+      const problem = `this seems to be the person in row ${alias.row} of import ${alias.import}: she has the same name, and the same member ID or an earlier number. A namesake needs an ID and a number of her own. If it is she, use that import's ID`
+      const cooperative = readScope(alias.person)
+      const remedies: Remedy[] = scopes.has(cooperative)
+        ? []
+        : [{ name: 'earlierCooperative', value: cooperative, when: 'the ID is the same' }]
+      plan.problems.push({ row, kind: 'duplicate', column: 'person', problem, remedies })
     } else if (!refused && gone.size > 0 && gone.has(retypedKey(person.person))) {
       const problem =
-        'another spelling of an ID that has a payment and has left the list: correct the ID, or list both people'
+        'this ID looks like a retyped form of an ID that already has a payment and is no longer in the list: correct the ID, or list both people'
       plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
     } else if (refused?.isUncorrected && !retry) {
       plan.known++

@@ -3,6 +3,7 @@ import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
+import { refusal } from '@nexus/kit/refusal'
 import { paysCash, type Template } from '../formats/template.ts'
 import { type Column, columnsOf } from '../people/lists/columns.ts'
 import { type KeptColumns, toKeptColumns } from '../people/lists/header.ts'
@@ -16,7 +17,9 @@ import { usedHeaders } from './import-list.ts'
  */
 export function readPayees(folder: string, bytes: Uint8Array, template: Template, choices: ListChoices) {
   if (paysCash(template))
-    throw inputError('wrong-template', 'for cash, import the table of `nexus pay cash escrow` with --template voucher')
+    throw refusal('wrong-template', 'cash is ordered by the table of `nexus pay cash escrow`', {}, [
+      { name: 'template', value: 'voucher' },
+    ])
   const file = path.join(folder, 'columns.json')
   const kept = readMappings(file)
   const { read, table, sheet, warnings } = readList(bytes, template, { ...choices, kept })

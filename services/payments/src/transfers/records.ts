@@ -1,4 +1,4 @@
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
 import { plainText } from '../formats/same-person.ts'
@@ -97,9 +97,10 @@ export function requireNotErased(store: Store, purpose: string): void {
     purpose,
   )
   if (!found) return
-  throw inputError(
+  throw refusal(
     'erased',
-    `the payments of "${purpose}" were erased on ${found.erasedAt.slice(0, 10)}, or closed then for a lost key, so nobody knows who was paid. If this is a new payout, add --purpose with another name`,
+    `the payments of "${purpose}" were erased on ${found.erasedAt.slice(0, 10)}, or closed then for a lost key, so nobody knows who was paid`,
     { purpose },
+    [{ name: 'purpose', value: null, when: 'this is a new payout' }],
   )
 }

@@ -1,6 +1,7 @@
 import { csvLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../formats/currency.ts'
 import { type ColumnValue, isBank, paysCash, type TableTemplate } from '../formats/template.ts'
@@ -141,12 +142,13 @@ export function requireApproved(found: ImportRow): void {
   const { number } = found
   refuseReplaced(found)
   if (found.approvedAt === null)
-    throw inputError(
+    throw refusal(
       'not-approved',
-      `import ${number} needs a second person first: nexus pay approve ${number} --by NAME`,
+      `import ${number} needs a second person first`,
       {
         number,
       },
+      [{ name: 'approve', value: number }],
     )
 }
 

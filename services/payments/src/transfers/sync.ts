@@ -1,5 +1,6 @@
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
-import { Refusal } from '@nexus/kit/refusal'
+import { adviceOf, Refusal, tooEarly } from '@nexus/kit/refusal'
+import { type Advice, adviceWithin, joinAdvice } from '@nexus/kit/remedies'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import { type AnswerFile, type Balance, type Counterpart, describeHeldPayments } from '../formats/counterpart.ts'
@@ -23,7 +24,6 @@ import { connectionProvider } from './connections/provider-kind.ts'
 import { decideUpload, type UploadFate } from './connections/sftp.ts'
 import { isDone } from './connections/status-report.ts'
 import { readAnswerFile } from './replies/answer-files.ts'
-import { namesRepeatedPayment } from './replies/paid-twice.ts'
 import { FILE_REJECTED, isFileRejected, type Reason, reasonsIn } from './replies/reasons.ts'
 import { heldTexts, screenBeforeSend } from './screening/screen-import.ts'
 import { type ProviderFile, providerFiles, requireApproved } from './send.ts'
@@ -40,6 +40,8 @@ export interface SyncOptions {
   upload?: { id: string; fate: UploadFate } | undefined
   /** Gets each new answer before the ledger does, such as a statement to keep. */
   keep?: ((answer: AnswerFile) => Promise<void>) | undefined
+  /** Words the error of a step that fails. The default is its own message. */
+  explain?: (error: NexusError) => Advice
   clock?: () => number
   transport?: Transport
 }
@@ -62,7 +64,7 @@ export interface Synced {
   /** Open imports that could go through this connection, and wait to be named. */
   others: number[]
   /** What a person must look at. None names a payee. */
-  problems: string[]
+  problems: Advice[]
   /** Whether something got no clear answer: run it again. */
   isUnclear: boolean
   /** Only if this run's answers show that somebody was paid twice, or may have been. */
@@ -184,11 +186,14 @@ async function sync(run: Run): Promise<Synced> {
   for (const one of numbers) if (isFileRejected(store, one)) done.problems.push(`import ${one}: ${FILE_REJECTED}`)
   done.problems.push(...[...numbers].flatMap(one => describeHeld(store, one) ?? []))
   const held = describeHeldPayments(counterpart.takeHeld?.())
-  if (held) done.problems.push(`${held}. Record each as unpaid, correct its row, and import again with --retry`)
+  if (held)
+    done.problems.push({
+      reason: `${held}. Record each as unpaid, and correct its row`,
+      remedies: [{ name: 'retry', value: true, when: 'that is done' }],
+    })
   done.others = unboundImports(store, connection).filter(one => !numbers.has(one))
-  done.problems = [...new Set(done.problems)]
-  if (done.problems.some(namesRepeatedPayment) || listPaidTwice(store).some(pair => !paidTwice.has(pair)))
-    done.hasDoublePayment = true
+  done.problems = [...new Map(done.problems.map(one => [JSON.stringify(one), one])).values()]
+  if (listPaidTwice(store).some(pair => !paidTwice.has(pair))) done.hasDoublePayment = true
   return done
 }
 
@@ -200,13 +205,17 @@ const listPaidTwice = (store: Store): string[] =>
     .map(({ payment, earlier }) => `${earlier} ${payment}`)
 
 /** One step that fails stops no other. @returns whether it worked */
-async function trying({ done }: Run, where: string, step: () => Promise<void>): Promise<boolean> {
+async function trying(
+  { done, options: { explain = adviceOf } }: Run,
+  where: string,
+  step: () => Promise<void>,
+): Promise<boolean> {
   try {
     await step()
     return true
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
-    done.problems.push(`${where}${error.message}`)
+    done.problems.push(adviceWithin(where, explain(error)))
     if (error.code !== 'wrong-currency') done.isUnclear = true
     return false
   }
@@ -227,7 +236,10 @@ async function start({ store, options, counterpart, now, done }: Run, number: nu
   const at = new Date(now()).toISOString()
   const cleared = await screenBeforeSend(store, number, at)
   const held = heldTexts(number, cleared)
-  if (!cleared.isReady) throw tryAgainError('not-screened', `nothing is sent. ${held.join('. ')}`, { number })
+  if (!cleared.isReady) {
+    const { reason, remedies } = joinAdvice(['nothing is sent', ...held])
+    throw tooEarly('not-screened', reason, { number }, remedies)
+  }
   done.problems.push(...held)
   if (cleared.unclear > 0) done.isUnclear = true
   if (bindImport(store, number, options.connection, at).isByHand)
@@ -298,11 +310,12 @@ function takeAnswer(
   source: string,
 ) {
   try {
-    const { imports, problems, problemCount } = store.atomically(() => {
+    const { imports, problems, problemCount, hasDoublePayment } = store.atomically(() => {
       keepFetched(store, connection, { name, source, fetchedAt: now() })
       return readAnswerFile(store, { name, chunks: () => [bytes], encoding: findEncoding(store, connection) })
     })
     done.received.push(name)
+    if (hasDoublePayment) done.hasDoublePayment = true
     for (const number of imports) answered.add(number)
     done.problems.push(...problems.map(problem => `${name}: ${problem}`))
     if (problemCount > problems.length) done.problems.push(`${name}: and ${problemCount - problems.length} more`)

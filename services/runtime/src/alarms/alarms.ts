@@ -12,6 +12,8 @@ export interface Alarm {
   /** Left out, that of the catalogue. Roles of other authors give their own. */
   remedy?: string
   details?: Record<string, unknown>
+  /** The codes of the alarms from which this one follows. While one of those is open, people are told only of that. */
+  causedBy?: readonly string[]
   /** While it lasts, `/ready` says that the service is not ready. */
   isBlocking?: boolean
 }
@@ -63,10 +65,21 @@ export function recordAlarm(alarm: Alarm): boolean {
 export const clearAlarm = (code: string, subject: string): boolean => raised.delete(keyOf(code, subject))
 
 /** Raises an alarm, or clears it if there is no message. */
-export function setAlarm({ account }: { account: string }, code: string, message: string | null): void {
+export function setAlarm(
+  { account }: { account: string },
+  code: string,
+  message: string | null,
+  causedBy: readonly string[] = [],
+): void {
   if (message === null) clearAlarm(code, account)
-  else raiseAlarm({ code, subject: account, message })
+  else raiseAlarm({ code, subject: account, message, ...(causedBy.length > 0 && { causedBy }) })
 }
+
+const FULL_DISK: readonly unknown[] = ['ENOSPC', 'disk-full']
+
+/** Whether an error or one of its causes is that of a full disk. */
+export const isDiskFull = (error: unknown): boolean =>
+  error instanceof Error && (FULL_DISK.includes((error as NodeJS.ErrnoException).code) || isDiskFull(error.cause))
 
 export const listAlarms = (): (Alarm & { remedy: string })[] =>
   [...raised.values()].map(alarm => ({ ...alarm, remedy: remedyOf(alarm) }))

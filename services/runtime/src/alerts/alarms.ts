@@ -84,7 +84,7 @@ export async function startAlarmTeller(options: AlarmTellerOptions): Promise<() 
   const step = async () => {
     const findings = listAlarms()
       .filter(({ code }) => code !== 'not-told')
-      .map(({ code, subject, message }) => ({ kind: code, subject, message }))
+      .map(({ code, subject, message, causedBy }) => ({ kind: code, subject, message, causedBy }))
     const causes = await selectCauses(options.filter?.(findings) ?? findings)
     const now = Math.floor(clock.nowMs() / 1_000)
     try {

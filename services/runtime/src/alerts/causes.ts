@@ -47,7 +47,7 @@ interface Rule {
 
 const accountIn = ({ subject }: Finding) => /0x[0-9a-f]{40}( on chain \d+)?/.exec(subject.toLowerCase())?.[0] ?? subject
 const isSameAccount = (cause: Finding, effect: Finding) => accountIn(cause) === accountIn(effect)
-const says = (words: RegExp) => (_: Finding, effect: Finding) => words.test(effect.message)
+const isNamedCause = (cause: Finding, effect: Finding) => effect.causedBy?.includes(cause.kind) === true
 
 /** Deepest causes first. Money that is late is never listed as an effect: people hear of that in any case. */
 const RULES: readonly Rule[] = [
@@ -69,7 +69,7 @@ const RULES: readonly Rule[] = [
     ],
     when: (cause, effect, dependsOnChain) => dependsOnChain(effect, Number(cause.subject)),
   },
-  { causes: ['disk-low'], effects: ['backup-old', 'not-ready', 'publishing-late'], when: says(/the disk|ENOSPC/) },
+  { causes: ['disk-low'], effects: ['backup-old', 'not-ready', 'publishing-late'], when: isNamedCause },
   { causes: ['signer-failing', 'no-ether'], effects: ['calls-not-sent', 'transaction-stuck'], when: isSameAccount },
   {
     causes: ['no-ether', 'gas-low'],
@@ -79,10 +79,9 @@ const RULES: readonly Rule[] = [
   {
     causes: ['no-ether', 'gas-low'],
     effects: ['premiums-unfunded'],
-    when: (cause, effect) => isSameAccount(cause, effect) && effect.message.includes(' gas: '),
+    when: (cause, effect) => isSameAccount(cause, effect) && isNamedCause(cause, effect),
   },
-  { causes: ['pack-store-unavailable'], effects: ['not-ready'], when: says(/the bucket/) },
-  { causes: ['not-in-committee'], effects: ['not-ready'], when: says(/the committee does not name/) },
+  { causes: ['pack-store-unavailable', 'not-in-committee'], effects: ['not-ready'], when: isNamedCause },
   {
     causes: ['source-failing'],
     effects: ['source-not-collected', 'window-late'],

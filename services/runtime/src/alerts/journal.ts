@@ -6,6 +6,8 @@ export interface Finding {
   /** Mostly the name of a device. */
   subject: string
   message: string
+  /** As of an alarm. It is not stored. */
+  causedBy?: readonly string[] | undefined
 }
 
 export const alertsMigration = `

@@ -1,9 +1,11 @@
 /** When a node makes its backups, and whether the last one is recent. */
+
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { temporaryName } from '@nexus/kit/durable'
 import { HOUR_MS } from '@nexus/kit/time'
 import { z } from 'zod'
+import { isDiskFull } from '../alarms/alarms.ts'
 import type { Check } from '../doctor/check.ts'
 import { fault } from '../doctor/fault.ts'
 import { good, warning } from '../doctor/finding.ts'
@@ -32,6 +34,7 @@ const stateSchema = z.object({
   firstTriedMs: z.number().optional(),
   succeededMs: z.number().optional(),
   error: z.string().optional(),
+  isDiskFull: z.boolean().optional(),
 })
 type State = z.infer<typeof stateSchema>
 
@@ -70,7 +73,8 @@ export async function scheduleBackups(
     try {
       await backUp(signal)
     } catch (error) {
-      if (!signal.aborted) writeState(work, { ...readState(work), error: errorFields(error).error })
+      if (!signal.aborted)
+        writeState(work, { ...readState(work), error: errorFields(error).error, isDiskFull: isDiskFull(error) })
     }
     return RETRY_MS
   }
@@ -86,13 +90,13 @@ export function backupCheck(folder: string, schedule: Schedule | undefined, cloc
   const { noun, subject, command } = words[kind]
   async function run() {
     if (!schedule) return [warning('backup', 'the node makes no backups', 'Add "backup": docs/how-to/backup.md.')]
-    const { succeededMs, firstTriedMs = startedMs, error } = readState(work)
+    const { succeededMs, firstTriedMs = startedMs, error, isDiskFull: hasNoRoom } = readState(work)
     const ageMs = Math.abs(clock.nowMs() - (succeededMs ?? firstTriedMs))
     const hasNone = succeededMs === undefined
     const age = hasNone ? `there is no ${noun} yet` : `the last ${noun} is ${Math.floor(ageMs / HOUR_MS)} h old`
     const found = error ? `${age}: ${error}` : age
     if (ageMs > GRACE_MS + (hasNone ? 0 : schedule.everyHours * HOUR_MS))
-      return [fault(kind, { code: 'backup-old', subject }, found)]
+      return [fault(kind, { code: 'backup-old', subject, ...(hasNoRoom && { causedBy: ['disk-low'] }) }, found)]
     return [hasNone || error ? warning(kind, found, `Run \`${command}\`.`) : good(kind, found)]
   }
   // A node that was off gets ten minutes to catch up.

@@ -74,18 +74,18 @@ const PATIENCE_MS = 300_000
 /** Raises an alarm when a service has not been ready for five minutes. @returns a look, to be told the state now and then */
 export function watchReadiness(
   nowMs: () => number,
-): (state: { ready: boolean; problems?: readonly string[] | undefined }) => void {
+): (state: { ready: boolean; problems?: readonly string[] | undefined; causedBy?: readonly string[] }) => void {
   let readyAtMs = nowMs()
   let wasReady = false
   let isRaised = false
-  return ({ ready, problems = [] }) => {
+  return ({ ready, problems = [], causedBy = [] }) => {
     if (ready) readyAtMs = nowMs()
     const minutes = Math.floor((nowMs() - readyAtMs) / 60_000)
     // It takes two looks: the first after a pause of the machine finds every check outdated.
     const isLate = !wasReady && nowMs() - readyAtMs >= PATIENCE_MS
     wasReady = ready
     const message = `not ready for ${minutes} minutes: ${problems.join('; ') || 'its log says why'}`
-    if (isLate) raiseAlarm({ code: NOT_READY, subject: 'service', message })
+    if (isLate) raiseAlarm({ code: NOT_READY, subject: 'service', message, ...(causedBy.length > 0 && { causedBy }) })
     else if (isRaised) clearAlarm(NOT_READY, 'service')
     isRaised = isLate
   }

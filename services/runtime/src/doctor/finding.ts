@@ -2,6 +2,8 @@
 export interface Cause {
   code: string
   subject: string
+  /** As of an alarm. */
+  causedBy?: readonly string[]
 }
 
 /** The result of one check of the doctor. */

@@ -4,7 +4,7 @@ import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import { DAY_MS } from '@nexus/kit/time'
 import { type FastifyInstance, fastify } from 'fastify'
-import { listAlarms } from '../alarms/alarms.ts'
+import { isDiskFull, listAlarms } from '../alarms/alarms.ts'
 import { watchReadiness } from '../chain/problems.ts'
 import { fullestDisk, isFull } from '../files/disk.ts'
 import type { TlsFiles } from '../service/config.ts'
@@ -106,15 +106,22 @@ export function createServer(log: Log, metrics: Metrics, options: ServerOptions)
 
 const READINESS_EVERY_MS = 30_000
 
+/** Returns the codes of this process's other alarms, any of which may be why it is not ready. */
+const listOwnCauses = (): string[] => [
+  ...new Set(listAlarms().flatMap(({ code }) => (code === 'not-ready' ? [] : code))),
+]
+
 /** Blocking alarms do not count here: people are told of these anyway. */
 function watchOwnReadiness(server: FastifyInstance, { readiness, problems }: ServerOptions): void {
   const look = watchReadiness(() => performance.now())
   const step = () => {
     try {
       const state = readiness()
-      look(withDisk({ ...state, problems: (!state.ready && problems?.()) || [] })) // asking for problems costs a request
+      const seen = withDisk({ ...state, problems: (!state.ready && problems?.()) || [] }) // asking for problems costs a request
+      const disk = fullestDisk()
+      look({ ...seen, causedBy: [...(disk && isFull(disk) ? ['disk-low'] : []), ...listOwnCauses()] })
     } catch (error) {
-      look({ ready: false, problems: [errorFields(error).error] })
+      look({ ready: false, problems: [errorFields(error).error], causedBy: isDiskFull(error) ? ['disk-low'] : [] })
     }
   }
   const timer = setInterval(step, READINESS_EVERY_MS).unref()

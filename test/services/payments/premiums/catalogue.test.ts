@@ -32,13 +32,16 @@ describe('a resident whose quarter has its own flood cover', () => {
 
   it('gets that cover by her place, with a warning if heat is on sale too', async () => {
     const chosen = sold[0] ?? expect.fail()
-    expect(await findChoiceWarning(deps, sold, chosen)).to.include('Quay get "offer 0". For "offer 1"')
+    expect(await findChoiceWarning(deps, sold, chosen)).to.deep.equal({
+      warning: 'the people of Quay get "offer 0"',
+      remedy: { name: 'sellOffer', value: sold[1]?.cover, when: 'you mean "offer 1"' },
+    })
     expect(await findChoiceWarning(deps, sold.toSpliced(1, 1), chosen)).to.equal(undefined)
   })
 
   it("can buy the town's heat cover, but none that is or may be against floods", async () => {
     const chosen = await Promise.all(ofTown.map(({ coverId }) => chooseOffer(deps, sold, coverId, 'Quay')))
-    expect(chosen.map(one => typeof one === 'string')).to.deep.equal([false, true, true])
+    expect(chosen.map(one => 'problem' in one)).to.deep.equal([false, true, true])
     expect(ofTown.map(one => isElsewhere(own, one))).to.deep.equal([false, true, true])
   })
 })

@@ -91,8 +91,7 @@ describe("a farmer's page", () => {
     expect(page.body).to.include(`/schedules/${policy}`).and.include('<title>Farmer')
     expect(plain(await officer.post('/farmers', { q: 'chebet' })))
       .to.include('You are NOT insured: no cover is on sale')
-      .and.include('choose other columns')
-      .and.not.include('--column')
+      .and.include('If another column has it, add --column place=HEADER') // as an earlier release stored it
     expect((await officer.post('/farmers', { q: 'ann' })).body)
       .to.include('Otieno')
       .and.not.include('<b>')

@@ -2,7 +2,6 @@ import { WAD } from '@nexus/kit/bigint'
 import { smsLanguages } from '@nexus/kit/sms-languages'
 import { expect } from 'chai'
 import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'
-import { causeOf } from '../../../../services/payments/src/policies/causes.ts'
 import type { OfferPhase } from '../../../../services/payments/src/policies/offers/records.ts'
 import { getPolicy } from '../../../../services/payments/src/policies/policies.ts'
 import { type Offer, whyNotBuy } from '../../../../services/payments/src/policies/premiums/offer.ts'
@@ -110,7 +109,7 @@ describe('the letters about a cover of three phases', () => {
 describe('a pool that started without capital', () => {
   it('is not called sold out', () => {
     const refuse = (capitalAssets: bigint) =>
-      whyNotBuy({ sale: 'sold-out', pool: { capitalAssets } } as Offer, offerRecord().asset) ?? '' // all that is read
-    expect([0n, 1n].map(refuse).map(causeOf)).to.deep.equal(['no-capital', 'sold-out'])
+      whyNotBuy({ sale: 'sold-out', pool: { capitalAssets } } as Offer, offerRecord().asset)?.reason // all that is read
+    expect([0n, 1n].map(refuse)).to.deep.equal(['no-capital', 'sold-out'])
   })
 })

@@ -5,6 +5,7 @@ import { readTemplate } from '@nexus/payments/formats/template'
 import { readContacts, readMembers } from '@nexus/payments/policies/premiums/members'
 import { readPayees } from '@nexus/payments/transfers/read-payees'
 import { expect } from 'chai'
+import { asCommand } from '../../../support/command-words.ts'
 
 const NUMBERED = Buffer.from('Member No.,Line,Sum Insured (KSh)\n17,0712345041,9000\n')
 const UNNUMBERED = Buffer.from('Line,Sum insured\n0712345041,9000\n')
@@ -47,7 +48,7 @@ describe("a cooperative's list", () => {
   })
 
   it('is asked for its phones, not for IDs that a sale does not need', () => {
-    expect(() => readMembers(vault, UNNUMBERED, template, {})).to.throw('--column "phone=HEADER"')
+    expect(asCommand(() => readMembers(vault, UNNUMBERED, template, {}))).to.throw('--column "phone=HEADER"')
   })
 
   it('corrects a number with the headers of its sale, or without amounts', () => {

@@ -5,6 +5,7 @@ import { pageMessage } from '../../../../services/payments/src/desk/messages.ts'
 import type { Offer } from '../../../../services/payments/src/policies/premiums/offer.ts'
 import type { ListResult } from '../../../../services/payments/src/policies/sell-list.ts'
 import { listOpenOffers } from '../../../../services/payments/src/policies/ussd/offers.ts'
+import { commandText } from '../../../support/command-words.ts'
 import { nexus } from '../../../support/nexus.ts'
 import { EAST, type Office, openOffice } from './office.ts'
 
@@ -42,8 +43,11 @@ describe('a list for quarters with flood cover, in a town with heat cover', () =
   }
   const sold = () =>
     office.store.all<{ cover: Hex }>("SELECT cover FROM sales WHERE state = 'new' ORDER BY cover").map(one => one.cover)
-  const notes = ({ rows }: ListResult) =>
-    rows.map(({ outcome }) => ('problem' in outcome ? outcome.problem : outcome.warning))
+  const notes = ({ rows }: ListResult, render = commandText) =>
+    rows.map(({ outcome }) => {
+      const reason = 'problem' in outcome ? outcome.problem : outcome.warning
+      return reason && render({ reason, remedies: outcome.remedies })
+    })
 
   it("is refused with the choices, if either pool is a rail's", async () => {
     for (const ofRails of [[FLOOD], [HEAT]])
@@ -54,7 +58,7 @@ describe('a list for quarters with flood cover, in a town with heat cover', () =
         expect(notes(result)[0]).to.include(FLOOD).and.include(HEAT)
       }
     await offer([FLOOD, HEAT])
-    expect(pageMessage(notes(await office.sell(ROWS))[0] ?? '')).to.equal(
+    expect(notes(await office.sell(ROWS), pageMessage)[0]).to.equal(
       'Several perils are on sale: choose the offer when you upload the list: "flood, Quay" or "heat, Town".',
     )
   })

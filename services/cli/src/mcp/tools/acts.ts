@@ -15,7 +15,7 @@ import { readDraft } from '@nexus/governance/nvm/effects'
 import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { parseMoney } from '@nexus/payments/formats/currency'
-import { findingText } from '@nexus/payments/formats/finding'
+import { findingAdvice } from '@nexus/payments/formats/finding'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { hasOtherAmount, hasOtherPayee, listImport } from '@nexus/payments/payouts/review/listing'
 import { keptMappings } from '@nexus/payments/people/lists/mappings'
@@ -33,6 +33,7 @@ import { requireTrusted } from '../../agent/suspicion.ts'
 import { now, people, withFileErrors, withLedgerOf } from '../../pay/shared.ts'
 import type { CommandNetwork } from '../../shared/network.ts'
 import { withOperation } from '../../shared/operation.ts'
+import { commandText } from '../../shared/remedies.ts'
 import { signerOf } from '../../shared/signer.ts'
 import { ask } from '../../station/ask.ts'
 import { othersWords } from '../others-words.ts'
@@ -177,7 +178,7 @@ export const draftPayments = tool({
         wrong: found.problems.slice(0, MAX_ROWS).map(({ row, kind }) => ({ row, kind })),
         ...(warnings.length > 0 && { warnings: warnings.map(({ message }) => othersWords(message)) }),
         ...(found.findings.length > 0 && {
-          cannotBeApproved: found.findings.map(one => othersWords(findingText(one))),
+          cannotBeApproved: found.findings.map(one => othersWords(commandText(findingAdvice(one)))),
         }),
       }
     }),

@@ -1,6 +1,6 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import { HOUR_MS } from '@nexus/kit/time'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import { clearAlarm, isDiskFull, raiseAlarm } from '@nexus/runtime/alarms/alarms'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Clock } from '@nexus/runtime/service/clock'
 import { errorFields, type Log } from '@nexus/runtime/service/log'
@@ -43,7 +43,7 @@ export function createCopier(
   const { publicUrl } = config
   const site = openSite(config)
   const ledger = openLedger(database, destinationOf(config))
-  const failures = new Map<string, { sinceMs: number; retryAtMs: number; error: string }>()
+  const failures = new Map<string, { sinceMs: number; retryAtMs: number; error: string; hasNoRoom: boolean }>()
   /** Files that the operator has removed or lost. A lost pack has its own alarm, and a new version after its repair. */
   const absent = new Set<string>()
 
@@ -87,7 +87,7 @@ export function createCopier(
       const retryMs = Math.min(MAX_RETRY_MS, Math.max(MIN_RETRY_MS, nowMs - sinceMs))
       const fields = errorFields(error)
       const reason = fields.cause ? `${fields.error}: ${fields.cause}` : fields.error
-      failures.set(name, { sinceMs, retryAtMs: nowMs + retryMs, error: reason })
+      failures.set(name, { sinceMs, retryAtMs: nowMs + retryMs, error: reason, hasNoRoom: isDiskFull(error) })
       log.warn({ name, retryMs, ...fields }, 'publishing failed, will retry')
     }
   }
@@ -95,10 +95,10 @@ export function createCopier(
   function updateAlarm(): void {
     const [oldest] = failures
     if (!oldest || clock.nowMs() - oldest[1].sinceMs < LATE_MS) return void clearAlarm(LATE, publicUrl)
-    const [name, { error }] = oldest
+    const [name, { error, hasNoRoom }] = oldest
     const message = `strangers cannot read ${name}: ${error}`
     const details = { failedFiles: failures.size }
-    raiseAlarm({ code: LATE, subject: publicUrl, message, details })
+    raiseAlarm({ code: LATE, subject: publicUrl, message, details, ...(hasNoRoom && { causedBy: ['disk-low'] }) })
   }
 
   return async (signal: AbortSignal): Promise<number | undefined> => {

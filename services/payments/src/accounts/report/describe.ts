@@ -1,5 +1,5 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { requireDay } from '../../formats/day.ts'
@@ -156,7 +156,9 @@ function importsIn(store: Store, { import: number, purpose, from, to }: ReportRe
     .filter(one => !purpose || plainText(one.purpose) === plainText(purpose))
     .filter(one => (!from || dayOf(one) >= from) && (!to || dayOf(one) < to))
   if (found.length > 0) return found
-  throw inputError('nothing-to-report', 'no approved import has this number, purpose or period: see `nexus pay show`')
+  throw refusal('nothing-to-report', 'no approved import has this number, purpose or period', {}, [
+    { name: 'showImports', value: true },
+  ])
 }
 
 function describeImport(store: Store, row: ImportRow, donor: string | null, rates: Converter): ImportReport {

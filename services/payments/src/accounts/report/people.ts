@@ -75,7 +75,7 @@ export function countPeople(paid: ReadonlySet<string>, traits: ReadonlyMap<strin
   if (paid.size > 0 && !paid.values().some(person => traits.has(person)))
     throw inputError(
       'no-match',
-      'nobody who was paid is in these lists: check their IDs, and give each list its --cooperative, as at the import',
+      'nobody who was paid is in these lists: check their IDs, and give each list the cooperative that it had at the import',
     )
   return DIMENSIONS.map(by => {
     const counts = new Map<string, Breakdown['groups'][number]>()

@@ -11,6 +11,7 @@ import { readStates } from '@nexus/cover/runs/states'
 import { laterState } from '@nexus/cover/runs/verdict'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { unpackHeader } from '@nexus/kit/report'
 import { readEvents } from '@nexus/runtime/events/read'
 import { httpTransport } from '@nexus/runtime/http/transport'
@@ -74,11 +75,9 @@ export async function planUnpaidLines(
       number => laterState(stateOf(number), pendingOf(number)) !== 'paid' && !isFunded(number),
     )
   if (record.state !== 'taken' || named.length === 0 || named.some(number => number >= run.count || isFunded(number)))
-    throw inputError(
-      'wrong-order',
-      'give lines of one run that its provider took, and that are not returned: see `nexus fiat show --out`',
-      { runId },
-    )
+    throw refusal('wrong-order', 'give lines of one run that its provider took, and that are not returned', { runId }, [
+      { name: 'listOrders', value: true },
+    ])
   const nowSeconds = Number((await withChainErrors(() => client.getBlock())).timestamp)
   const lastSequence = await readLatestSequence(client, manifest.registry, feedId)
   const lines = new Set(named.filter(number => stateOf(number) !== 'returned'))

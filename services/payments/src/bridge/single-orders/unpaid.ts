@@ -3,7 +3,8 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { tryAgainError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { httpTransport } from '@nexus/runtime/http/transport'
 import { decodeFunctionData, encodeFunctionData } from 'viem'
 import { type Answers, proverOf } from '../../formats/orders/answers.ts'
@@ -34,12 +35,13 @@ export async function planUnpaid(
   const [first] = orders
   const wrong = orders.find(one => !canBeUnpaid(one) || one.order.provider !== first?.order.provider)
   if (!first || orders.length < new Set(ids).size || wrong)
-    throw inputError(
+    throw refusal(
       'wrong-order',
-      'give the IDs of orders that one provider took and that are not returned: see `nexus fiat show --out`',
+      'give the IDs of orders that one provider took and that are not returned',
       {
         order: wrong?.orderId ?? null,
       },
+      [{ name: 'listOrders', value: true }],
     )
   const feedId = feedOf(manifest.chainId, at.address, first.order.provider)
   const { timestamp } = await withChainErrors(() => client.getBlock())

@@ -12,7 +12,7 @@ import { isPhoneId, isRegistered } from '../../policies/premiums/person.ts'
 import { reasonTexts } from '../../policies/reasons.ts'
 import { button } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
-import { pageWords } from '../messages.ts'
+import { deskText } from '../messages.ts'
 import {
   actions,
   badge,
@@ -116,7 +116,7 @@ function applicationCard(view: View, { policies }: Farmer, application: Applicat
         readOut(view, applicationStanding(application), language),
       ),
       html`<p>${capital(reasonTexts[reason])}.</p>`,
-      quiet(view.typed(pageWords(problem))),
+      quiet(view.typed(deskText(problem))),
       when(view.isOfficer, () =>
         actions(
           linkButton(`/policies?${new URLSearchParams({ show: status, cooperative })}`, 'Correct or confirm the row'),

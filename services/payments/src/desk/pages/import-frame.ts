@@ -2,7 +2,7 @@
 
 import { html } from '@nexus/kit/markup'
 import { moneyText } from '../../formats/currency.ts'
-import { type Finding, findingText } from '../../formats/finding.ts'
+import { type Finding, findingAdvice } from '../../formats/finding.ts'
 import { maskAccount, maskId } from '../../formats/same-person.ts'
 import { findBatch, toBookTime } from '../../store/batches.ts'
 import { type ImportRow, importOf, type Payment, type PaymentState } from '../../store/ledger.ts'
@@ -11,7 +11,7 @@ import { button } from '../forms.ts'
 import { readDeskImport, type Sum, type Sums, sumImport } from '../imports.ts'
 import type { DeskStage, Page } from '../layout.ts'
 import { hasList } from '../lists.ts'
-import { pageWords } from '../messages.ts'
+import { deskText } from '../messages.ts'
 import { actions, badge, type Content, day, folded, link, people, quiet, type Tone, text, when } from '../parts.ts'
 import { readNumber, type Visit } from '../routes.ts'
 
@@ -35,7 +35,7 @@ export const payeeNumber = ({ destination }: Payment): Content =>
   html`<span class="number" dir="ltr">${maskAccount(destination)}</span>`
 
 export const findingList = (findings: readonly Finding[]): Content =>
-  html`<ul>${findings.map(finding => html`<li>${text(pageWords(findingText(finding)))}</li>`)}</ul>`
+  html`<ul>${findings.map(finding => html`<li>${text(deskText(findingAdvice(finding)))}</li>`)}</ul>`
 
 const MAX_REPEATS = 3
 

@@ -7,7 +7,7 @@ import { maskId } from '../../formats/same-person.ts'
 import { owedText } from '../../payouts/left-out.ts'
 import { requireBatch } from '../../store/batches.ts'
 import { countLeftOut, type LeftOutRow, readLeftOut } from '../../store/left-out.ts'
-import { pageWords } from '../messages.ts'
+import { deskText } from '../messages.ts'
 import { type Content, card, count, link, PAGE_ROWS, quiet, table, text, when } from '../parts.ts'
 import type { Download, Visit } from '../routes.ts'
 import { maskedFor, type OpenImport, openImport, payeeName } from './import-frame.ts'
@@ -22,7 +22,7 @@ export function leftOutCard(visit: Visit, { number, currency }: OpenImport): Con
     [
       { title: 'Name', kind: 'lead', cell: payeeName },
       { title: 'ID', kind: 'labelled', cell: ({ person }) => maskedFor(visit, person) },
-      { title: 'Why', kind: 'wide', cell: ({ why }) => text(pageWords(why)) },
+      { title: 'Why', kind: 'wide', cell: ({ why }) => text(deskText(why)) },
       { title: 'Stays owed', kind: 'side', cell: row => owedText([row], { currency, asset }) },
     ],
     readLeftOut(store, number, PAGE_ROWS),
@@ -48,7 +48,7 @@ export function leftOutTable(visit: Visit): Download {
     name,
     unscaleDecimal(amount, currencyDecimals(currency)),
     unscaleDecimal(assets, asset.decimals),
-    pageWords(why),
+    deskText(why),
   ])
   const header = ['ID', 'Name', `Owed (${currency})`, `Also owed (${asset.symbol})`, 'Why']
   return { name: `left-out-${number}.csv`, body: csvText([header, ...rows]) }

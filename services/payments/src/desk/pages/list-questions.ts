@@ -3,10 +3,10 @@
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
 import { excerpt } from '@nexus/kit/refusal'
+import { wordOf } from '../../people/lists/columns.ts'
 import type { Problem } from '../../people/lists/people.ts'
 import type { FieldChoice, ListQuestion } from '../../people/lists/question.ts'
-import { doubtedColumn } from '../../people/lists/review.ts'
-import { button, type Choice, type Submission } from '../forms.ts'
+import { button, type Choice, hidden, type Submission } from '../forms.ts'
 import { type Answers, type List, listPath } from '../lists.ts'
 import { pageMessage } from '../messages.ts'
 import { actions, type Content, capital, card, folded, quiet, when } from '../parts.ts'
@@ -35,7 +35,8 @@ export const decimalsForm = ({ forms }: Visit, list: List): Content =>
 
 /** Lets the rows count that are held for what one column says. */
 export function harmlessForm({ forms }: Visit, list: List, problems: readonly Problem[]): Content {
-  const columns = [...new Set(problems.flatMap(({ problem }) => doubtedColumn(problem) ?? []))]
+  const remedies = problems.flatMap(({ remedies = [] }) => remedies)
+  const columns = [...new Set(remedies.flatMap(({ name, value }) => (name === 'ignoreColumn' ? value : [])))]
   return when(columns.length, () =>
     folded(
       'A column of remarks or statuses is harmless',
@@ -67,6 +68,17 @@ export function questionCard({ forms }: Visit, list: List, question: ListQuestio
   const why = when(question.message, () => quiet(pageMessage(question.message)))
   const go = actions(button('Continue', true))
   if (question.about === 'purpose') return why
+  if (question.about === 'meaning')
+    return card(`Does the column of the ${wordOf(question.column)} mean something else?`, [
+      why,
+      quiet('If these people are paid there, discard the list, and upload it for a provider of their country.'),
+      forms.form(
+        action,
+        hidden('otherMeaning', question.column),
+        actions(button('It means something else, such as the origin')),
+      ),
+      quiet('Your answer is kept for the next file with these columns.'),
+    ])
   if (question.about !== 'columns') {
     const choices = question.choices.map(one => [one, (question.about === 'decimalMark' && MARKS[one]) || one] as const)
     return card(TITLES[question.about], [
@@ -101,6 +113,8 @@ export function readAnswer(sent: Submission, list: List, question: ListQuestion)
   const ignore = (more: readonly string[]) => [...new Set([...(list.answers.ignoreColumn ?? []), ...more])]
   if (sent.fields.has('harmless')) return { ignoreColumn: ignore([sent.required('harmless', 'a column')]) }
   if (sent.fields.has('decimalMark')) return { decimalMark: sent.oneOf('decimalMark', ['.', ','], 'a sign') }
+  if (question.about === 'meaning')
+    return { columns: { ...list.answers.columns, [sent.oneOf('otherMeaning', [question.column], 'a column')]: '' } }
   if (question.about === 'decimalMark') return { decimalMark: sent.oneOf('choice', ['.', ','], 'a sign') }
   if (question.about !== 'columns') return { [question.about]: sent.oneOf('choice', question.choices, 'an answer') }
   const chosen = question.fields.flatMap(({ column, chosen, candidates, isRequired }) => {

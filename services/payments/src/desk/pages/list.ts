@@ -2,6 +2,7 @@
 
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
+import { problemAdvice } from '@nexus/kit/remedies'
 import { moneyText } from '../../formats/currency.ts'
 import { type Column, columnsOf, wordOf } from '../../people/lists/columns.ts'
 import { type Problem, targetColumn } from '../../people/lists/people.ts'
@@ -28,7 +29,7 @@ import {
   settleList,
   submitList,
 } from '../lists.ts'
-import { pageWords } from '../messages.ts'
+import { deskText } from '../messages.ts'
 import {
   actions,
   type Content,
@@ -87,7 +88,7 @@ function problemsCard({ forms, query, settings }: Visit, list: List, { problems,
         kind: 'lead',
         cell: ({ row }) => html`${text(byRow.get(row)?.name ?? '')} <small>Row ${row}</small>`,
       },
-      { title: 'Problem', kind: 'wide', cell: ({ problem }) => text(pageWords(problem)) },
+      { title: 'Problem', kind: 'wide', cell: one => text(deskText(problemAdvice(one))) },
       { title: 'Correction', kind: 'wide', cell: correction },
       {
         title: 'Or drop it',

@@ -1,6 +1,8 @@
 /** How far the sale is: policies by their status, and the rows that got none. */
+
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
+import { problemAdvice } from '@nexus/kit/remedies'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { maskAccount } from '../../formats/same-person.ts'
@@ -13,7 +15,7 @@ import { findMatch } from '../../policies/same-person.ts'
 import { bookNowMs } from '../../store/calendar.ts'
 import { button, type Choice, choiceButton, hidden } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
-import { pageMessage, pageWords } from '../messages.ts'
+import { deskText, pageMessage } from '../messages.ts'
 import {
   actions,
   type Content,
@@ -148,7 +150,7 @@ function applicationTable(visit: Visit, applications: Application[], cooperative
     [
       { title: 'Person', kind: 'lead', cell: person },
       { title: 'Sum', kind: 'side', cell: one => when(one.sumAmount, () => moneyText(one.sumAmount, one.currency)) },
-      { title: 'Why', kind: 'wide', cell: one => text(pageWords(isAuditor ? reasonTexts[one.reason] : one.problem)) },
+      { title: 'Why', kind: 'wide', cell: one => text(deskText(isAuditor ? reasonTexts[one.reason] : one.problem)) },
       { title: 'Action', kind: 'wide', cell: one => when(user.role === 'officer', () => decide(one)) },
     ],
     applications,
@@ -209,7 +211,7 @@ async function identifyRows(visit: Visit): Promise<string> {
         `took a held row for a known person${'policy' in outcome ? `, with policy ${outcome.policy}` : ''}`,
       )
     }
-    if ('problem' in outcome) notes.push(pageMessage(outcome.problem))
+    if ('problem' in outcome) notes.push(pageMessage(problemAdvice(outcome)))
     else if (outcome.kind !== 'known' || outcome.warning) notes.push(describeOutcome(outcome, currency))
   }
   return [`${count(done, 'row')} matched, and nobody is insured twice.`, ...notes].join(' ')

@@ -1,6 +1,8 @@
 /** An officer corrects, tops up or cancels one policy, or asks for its premium again. The bridge decides what is allowed. */
+
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
+import { refusal } from '@nexus/kit/refusal'
 import { moneyText, readTypedMoney } from '../../formats/currency.ts'
 import { insuredName, ownEntries } from '../../people/register/identity.ts'
 import { type Correction, policyActions, requirePolicy } from '../../policies/actions.ts'
@@ -32,7 +34,7 @@ export function describeOutcome(outcome: Started, currency: string): string {
   if ('problem' in outcome)
     throw outcome.kind === 'unknown'
       ? tryAgainError('no-answer', outcome.problem)
-      : inputError('sale-refused', outcome.problem)
+      : refusal('sale-refused', outcome.problem, {}, outcome.remedies)
   const { kind, change, payer, priceAmount, addedAmount = 0n, creditAmount, warning } = outcome
   const [price, added] = [priceAmount, addedAmount].map(amount => moneyText(amount, currency))
   const sentences = [

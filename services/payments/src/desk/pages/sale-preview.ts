@@ -1,6 +1,8 @@
 /** What selling a list would do. The officer corrects its rows in place. */
+
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { html } from '@nexus/kit/markup'
+import { problemAdvice } from '@nexus/kit/remedies'
 import { currencyDecimals, moneyText } from '../../formats/currency.ts'
 import { type Column, wordOf } from '../../people/lists/columns.ts'
 import { memberId } from '../../people/register/identity.ts'
@@ -9,7 +11,7 @@ import { type Reason, reasonTexts } from '../../policies/reasons.ts'
 import type { Action, ListResult, SaleList, SoldRow } from '../../policies/sell-list.ts'
 import { button, hidden } from '../forms.ts'
 import { listVersion } from '../lists.ts'
-import { pageMessage, pageWords } from '../messages.ts'
+import { deskText, pageMessage } from '../messages.ts'
 import {
   actions,
   badge,
@@ -88,7 +90,7 @@ function problemTable({ forms }: Visit, read: SaleList, shown: SoldRow[], curren
     ]
   }
   const problem = ({ action, outcome }: SoldRow) =>
-    html`${badge(ACTIONS[action], action === 'refused' ? 'bad' : 'warm')} ${text('problem' in outcome ? pageWords(outcome.problem) : '')}`
+    html`${badge(ACTIONS[action], action === 'refused' ? 'bad' : 'warm')} ${text('problem' in outcome ? deskText(problemAdvice(outcome)) : '')}`
   const leaveOut = ({ row }: SoldRow) =>
     forms.checkbox(`out.${row}`, html`Leave out<span class="unseen"> row ${row ?? ''}</span>`)
   return table(
@@ -107,7 +109,9 @@ function priceTable(shown: SoldRow[], currency: string): Content {
   const change = ({ action, outcome }: SoldRow): Content => [
     badge(ACTIONS[action]),
     'cause' in outcome && outcome.cause ? html`<small>${capital(reasonTexts[outcome.cause])}</small>` : '',
-    'warning' in outcome && outcome.warning ? html`<small>${pageWords(outcome.warning)}</small>` : '',
+    'warning' in outcome && outcome.warning
+      ? html`<small>${deskText({ reason: outcome.warning, remedies: outcome.remedies })}</small>`
+      : '',
   ]
   const price = ({ outcome }: SoldRow) => (outcome.kind === 'started' ? moneyText(outcome.priceAmount, currency) : '')
   return table(

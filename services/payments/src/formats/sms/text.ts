@@ -123,7 +123,7 @@ export function smsText(language: SmsLanguage, event: SmsEvent, money: string, l
   if (length <= max) return text
   throw inputError(
     'link-too-long',
-    `a message in "${language}" has ${length} characters, and ${max} fit into one SMS: use a shorter address for --pages${sender ? ', or shorter texts for --payer and --ask' : ''}`,
+    `a message in "${language}" has ${length} characters, and ${max} fit into one SMS: use a shorter address for the pages${sender ? ', or shorter texts for the payer and for whom to ask' : ''}`,
     { language, event, length, max },
   )
 }

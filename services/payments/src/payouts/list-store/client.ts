@@ -1,8 +1,10 @@
 /** The operators' lists, for those who order and make payments. */
+
 import type { Readable } from '@nexus/actions/reading'
 import type { ListStore } from '@nexus/cover/runs/list'
 import { readLists } from '@nexus/cover/runs/stores'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { findListCache } from '@nexus/runtime/files/home'
 import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import type { BridgeConfig } from '../../formats/config/bridge.ts'
@@ -27,7 +29,9 @@ export function openLists({ client, manifest }: Readable, vault?: Pick<Vault, 'r
     async publish(list) {
       const members = manifest.listStores ?? [] // a desk keeps its manifest up to date
       if (!vault)
-        throw inputError('usage', 'the operators take a list only from somebody who has the vault: give --vault')
+        throw refusal('usage', 'the operators take a list only from somebody who has the vault', {}, [
+          { name: 'vault', value: true },
+        ])
       if (members.length === 0)
         throw inputError(
           'no-list-stores',

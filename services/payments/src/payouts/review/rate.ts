@@ -1,4 +1,5 @@
 import { amountText } from '@nexus/actions/asset'
+import type { Advice, Remedy } from '@nexus/kit/remedies'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { addDays } from '../../formats/day.ts'
 import { addFinding, type Finding } from '../../formats/finding.ts'
@@ -53,11 +54,13 @@ export interface RateReview {
   /** The rate of the orders, and what it was compared with. */
   text: string
   findings: Finding[]
-  warning: string | null
+  warning: Advice | null
 }
 
-const adviceFor = ({ asset }: BatchTerms, currency: string) =>
-  `State it: nexus pay rate "1 ${findPeg(asset.symbol, currency) ?? 'USD'} = … ${currency}" --source TEXT`
+const stateRate = ({ asset }: BatchTerms, currency: string): Remedy => ({
+  name: 'stateRate',
+  value: { base: findPeg(asset.symbol, currency) ?? 'USD', quote: currency },
+})
 
 /** Compares the rate of each order with a recent stated one, in both directions. */
 function reviewDayRate(orders: readonly Exchanged[], batch: BatchTerms, currency: string, reference: Reference | null) {
@@ -66,11 +69,10 @@ function reviewDayRate(orders: readonly Exchanged[], batch: BatchTerms, currency
   const show = (rate: number) => `1 ${asset.symbol} = ${formatRate(rate)} ${currency}`
   const { rate, far } = compareRate(orders, asset, currency, reference)
   const own = `${show(rate)}, for ${amountText(sumOf(orders, 'assets'), asset)}`
-  const advice = adviceFor(batch, currency)
   if (!reference)
     return {
       texts: [own],
-      warnings: [`No rate of the last ${RECENT_DAYS} days is there to compare with. ${advice}`],
+      warnings: [`No rate of the last ${RECENT_DAYS} days is there to compare with`],
       far: undefined,
     }
   const describe = (value: number, percent: number) =>
@@ -78,7 +80,7 @@ function reviewDayRate(orders: readonly Exchanged[], batch: BatchTerms, currency
   const isDoubtful = far === undefined && isFar(rate, { ...reference, maxPercent: MAX_PERCENT })
   return {
     texts: [own, `compared with ${reference.text}`],
-    warnings: isDoubtful ? [`${describe(rate, MAX_PERCENT)}. Check today's rate. ${advice}`] : [],
+    warnings: isDoubtful ? [`${describe(rate, MAX_PERCENT)}. Check today's rate`] : [],
     far: far === undefined ? undefined : describe(far, reference.maxPercent),
   }
 }
@@ -118,15 +120,17 @@ export function reviewRate(store: Store, number: number, at: string): RateReview
     reviewDayRate(others, batch, currency, findReference(store, batch, currency, at)),
   ]
   if (reviews.every(({ texts }) => texts.length === 0)) return null
-  const problem = `order again at the right rate. If the market has moved, today's rate is needed. ${adviceFor(batch, currency)}`
+  const problem = "order again at the right rate. If the market has moved, today's rate is needed"
+  const remedies = [stateRate(batch, currency)]
+  const warning = reviews.flatMap(({ warnings }) => warnings).join('. ')
   return {
     text: reviews.flatMap(({ texts }) => texts).join('; '),
     findings: [
       ...reviews.flatMap(({ far }): Finding[] =>
-        far ? [{ check: 'rate', text: far, problem, count: 0, rows: [] }] : [],
+        far ? [{ check: 'rate', text: far, problem, remedies, count: 0, rows: [] }] : [],
       ),
       ...returned,
     ],
-    warning: reviews.flatMap(({ warnings }) => warnings).join('. ') || null,
+    warning: reviews[1]?.warnings.length ? { reason: warning, remedies } : warning || null,
   }
 }

@@ -1,3 +1,4 @@
+import type { Advice } from '@nexus/kit/remedies'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { readRemarks } from '../../people/lists/remarks.ts'
@@ -15,7 +16,7 @@ import { findUnusual } from './unusual.ts'
 /** All that an approver must know of a list or a batch of orders. Findings stop the approval; repeats and warnings are hers to judge. Only the remarks can name a payee. */
 export interface Review extends ApprovalCheck {
   repeats: Repeat[]
-  warnings: string[]
+  warnings: Advice[]
   /** What the file says of its rows, in its own words. */
   remarks: string[]
   /** The header of the column that gave the numbers. */
@@ -59,7 +60,7 @@ export function reviewImport(store: Store, number: number, at: string): Review {
   return {
     ...checkApproval(store, number, at),
     repeats: findRepeats(store, number, at),
-    warnings: warnings.filter(text => typeof text === 'string'),
+    warnings: warnings.flatMap(one => one || []),
     remarks: readRemarks(store, number),
     numbersFrom: source?.numbers || null,
     exchange: rate?.text ?? null,
@@ -67,7 +68,7 @@ export function reviewImport(store: Store, number: number, at: string): Review {
 }
 
 /** Repeats, warnings and remarks, as sentences. */
-export const reviewWarnings = ({ repeats, warnings, remarks }: Review): string[] => [
+export const reviewWarnings = ({ repeats, warnings, remarks }: Review): Advice[] => [
   ...repeats.map(
     ({ other, people }) =>
       `This may pay people twice: import ${other.number} ("${other.purpose}") has ${counted(people, 'payment')} with the same number and amount`,

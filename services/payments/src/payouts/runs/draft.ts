@@ -29,7 +29,7 @@ export interface RunRequest extends DraftRequest {
 
 const MORE_GROUPS = `A run pays at most ${MAX_ORIGINS} offers or lists, and others may be owed: order again once this one is on chain`
 const OTHER_LIST =
-  "The keeper's file has a list that this vault does not know: name its --vault, or import the same spreadsheet with --accounts again"
+  "The keeper's file has a list that this vault does not know: name its vault, or import the same spreadsheet again and write its accounts"
 
 /** A run of all that the officers' groups owe; undefined if it would have no line. `notes` are about money that stays. */
 export async function draftRun(

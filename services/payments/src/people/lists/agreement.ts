@@ -2,19 +2,22 @@ import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
 import { findCurrencies, isWord, readCurrency, splitAmount } from '../../formats/currency-signs.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
+import { toListField } from './columns.ts'
 import { readCountry } from './countries.ts'
 import type { Header } from './header.ts'
+import { Question } from './question.ts'
 import { readListRecords } from './records.ts'
 
 /* INV-PAY-60: a list that names another currency or country than the template is not imported. */
 
-function otherCurrency(where: string, codes: readonly string[], { currency }: Template, line: number, more = '') {
+function otherCurrency(where: string, codes: readonly string[], { currency }: Template, line: number, more?: string) {
   const [code = ''] = codes
   const found = codes.length > 2 ? `a currency such as ${code}` : codes.join(' or ')
   return new Refusal(
     'other-currency',
-    `${where} says ${found}, but the payments would be in ${currency}. Nothing was imported: choose the list's currency (--currency, or in the template), or convert the amounts${more}`,
+    `${where} says ${found}, but the payments would be in ${currency}. Nothing was imported${more ? `${more}. If not, convert them` : ': convert the amounts'}`,
     { line, found: codes.join(' '), currency },
+    { remedies: [{ name: 'market', value: 'currency', isAlternative: true }] },
   )
 }
 
@@ -24,7 +27,7 @@ const statesCurrency = ({ names, places }: Header): boolean =>
   places.currency.length > 0 || findCurrencies(names[places.amount[0] ?? -1] ?? '').codes.length > 0
 
 const remedy = ({ currency }: Template): string =>
-  `. If they are in ${currency}, call their column "amount (${currency})"`
+  `. If the amounts are in ${currency}, call their column "amount (${currency})"`
 
 /** Checks the header of the amounts, and the title above it unless the table names its currency itself. @throws Refusal `other-currency`, `ambiguous-number` */
 export function requireHeaderAgrees(header: Header, template: Template): void {
@@ -98,9 +101,14 @@ export function cellChecker(
       return null
     }
     if (column === 'currency') throw otherCurrency(`row ${row}`, codes, template, row)
-    throw new Refusal(
-      'other-country',
-      `row ${row} says ${codes.slice(0, 3).join(' or ')}, but the payments would go to numbers of ${own}, in ${template.currency}. Nothing was imported: choose the list's country and currency (--country and --currency, or in the template). If the column means something else, such as the origin, leave it out with --column country=`,
+    const message = `row ${row} says ${codes.slice(0, 3).join(' or ')}, but the payments would go to numbers of ${own}, in ${template.currency}. Nothing was imported`
+    throw new Question(
+      { about: 'meaning', code: 'other-country', message, column },
+      [
+        { name: 'market', value: 'country and currency' },
+        { name: 'omitColumn', value: toListField(column), when: 'the column means something else, such as the origin' },
+      ],
+      '',
       { line: row, found: codes.join(' '), country: own },
     )
   }

@@ -66,7 +66,7 @@ function findMark(cells: readonly { value: string; line: number }[]): DecimalMar
   } catch (cause) {
     if (!(cause instanceof Refusal)) throw cause
     const { code, message, details } = cause
-    const advice = ', or say with --decimal-mark what stands before the decimals'
-    throw new Question({ about: 'decimalMark', code, message, choices: ['.', ','] }, advice, details)
+    const remedy = { name: 'decimalMark', value: true, isAlternative: true } as const
+    throw new Question({ about: 'decimalMark', code, message, choices: ['.', ','] }, [remedy], '', details)
   }
 }

@@ -1,3 +1,4 @@
+import type { ListField } from '@nexus/kit/remedies'
 import { STATUS_HEADERS } from '@nexus/kit/tables/status-words'
 import { wordSet } from '@nexus/kit/tables/words'
 import { findCurrencies } from '../../formats/currency-signs.ts'
@@ -107,7 +108,10 @@ export const wordOf = (column: Column): string => LABELS[column] ?? column
 /** As `headerKey` spells them. */
 export const knownHeaders = (column: Column): string[] => NAMES[column].split(',').map(headerKey)
 
-/** The usual header of a column, which also names it in `--column`. */
+/** Returns a column as a remedy names it. */
+export const toListField = (field: Column): ListField => ({ field, header: usualHeader(field) })
+
+/** The usual header of a column, by which a command also names it. */
 export const usualHeader = (column: Column): string => (column === 'multiplier' ? column : wordOf(column).toLowerCase())
 
 /** Columns without which nobody can be paid. */

@@ -12,6 +12,7 @@ import { phoneId } from '../../formats/same-person.ts'
 import { isBank, paysPhones, type Template } from '../../formats/template.ts'
 import type { Column } from './columns.ts'
 import { type Header, hasNoIds, NAME_PARTS } from './header.ts'
+import type { Problem } from './people.ts'
 import { listTable } from './records.ts'
 import { explain, openStatusCheck } from './review.ts'
 import { requireSettled } from './settle-columns.ts'
@@ -56,9 +57,11 @@ export interface TableRow {
   /** The form's own ID in Kobo or ODK, or empty. A form that was sent twice has it twice. */
   submission?: string
   /** Why it is not paid, whatever its cells say. */
-  held: { kind: 'not approved' | 'left out' | 'wrong amount'; problem: string; column?: 'status' } | null
+  held: Omit<Problem, 'row'> | null
   /** Its remarks and unusual statuses with their headers, whether or not they hold it. */
   remark: string
+  /** The same as data. */
+  said: readonly { column: string; text: string }[]
 }
 
 export interface Table {
@@ -121,9 +124,9 @@ export function readTable(
   }
   const cells = (column: Column) =>
     correction(column) === undefined ? places[column].map(place => clean(fields[place], column)) : [cell(column)]
-  const judge = (row: number, heading: number | undefined): Pick<TableRow, 'held' | 'remark'> => {
-    if (heading) return { held: { kind: 'not approved', problem: describeHeading(heading) }, remark: '' }
-    if (isSplit(fields)) return { held: { kind: 'wrong amount', problem: SPLIT_AMOUNT }, remark: '' }
+  const judge = (row: number, heading: number | undefined): Pick<TableRow, 'held' | 'remark' | 'said'> => {
+    if (heading) return { held: { kind: 'not approved', problem: describeHeading(heading) }, remark: '', said: [] }
+    if (isSplit(fields)) return { held: { kind: 'wrong amount', problem: SPLIT_AMOUNT }, remark: '', said: [] }
     const { objections, passed } = statuses.check(fields)
     const said = [...objections, ...passed]
     for (const { column } of said) remarked.add(column)
@@ -134,12 +137,9 @@ export function readTable(
     const isShifted = [',', ' '].includes(header.delimiter) && hasExtraCells(fields, header)
     const isReleased = correction('status') === release(row).value
     const objection = objections.find(({ kind }) => kind === 'excluded' || !(isReleased || isShifted))
-    if (objection) {
-      const held = { kind: 'not approved', problem: explain(objection, row) } as const
-      return { held: objection.kind === 'excluded' ? held : { ...held, column: 'status' }, remark }
-    }
-    if (hiddenRows.has(row)) return { held: { kind: 'left out', problem: HIDDEN }, remark }
-    return { held: isShifted ? { kind: 'wrong amount', problem: SHIFTED } : null, remark }
+    if (objection) return { held: { kind: 'not approved', ...explain(objection, row) }, remark, said }
+    if (hiddenRows.has(row)) return { held: { kind: 'left out', problem: HIDDEN }, remark, said }
+    return { held: isShifted ? { kind: 'wrong amount', problem: SHIFTED } : null, remark, said }
   }
   const eachRow = (isChanged: boolean) => (visit: (row: TableRow) => void) => {
     const findHeading = header.mapping.status === '' ? undefined : followHeadings(text, header)
@@ -149,8 +149,8 @@ export function readTable(
       if (isChanged && leftOut.has(row)) return
       fields = record
       corrected = isChanged ? corrections.get(row) : undefined
-      const { held, remark } = judge(row, heading)
-      visit({ row, cell, cells, written, held, remark, submission: fields[submissionPlace] ?? '' })
+      const { held, remark, said } = judge(row, heading)
+      visit({ row, cell, cells, written, held, remark, said, submission: fields[submissionPlace] ?? '' })
     })
   }
   return {
@@ -180,7 +180,7 @@ function idOfNumber(cell: Cell, template: Template): string {
   return phoneId('to' in number ? number.to : cell('phone'))
 }
 
-function clean(field: string | undefined, column: Column): string {
+export function clean(field: string | undefined, column: Column): string {
   if (!field) return ''
   const text = tidy(field).replace(/[\s\p{Cc}]+/gu, ' ')
   // The ID stays as it is, because the payment's ID follows from it.

@@ -1,5 +1,6 @@
 import { type Destination, readAccount, readPhone } from '@nexus/kit/destination'
 import { Refusal } from '@nexus/kit/refusal'
+import type { Remedy } from '@nexus/kit/remedies'
 import { languageOf, smsLanguages } from '@nexus/kit/sms-languages'
 import { printWarning } from '@nexus/kit/tables/list'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
@@ -21,10 +22,11 @@ import { readBirthDate } from './birth-date.ts'
 import { type Column, columnsOf, wordOf } from './columns.ts'
 import { readCountry } from './countries.ts'
 import { indexByKey } from './key-index.ts'
+import { lostCorrectionFinder } from './lost-corrections.ts'
 import { findOtherPhones } from './other-phones.ts'
 import { type Cell, readTable, type Table, type TableChoices, type TableRow } from './people-table.ts'
 import type { Remark } from './remarks.ts'
-import { departureIn } from './review.ts'
+import type { RowChange } from './row-changes.ts'
 import { readSheet, type SheetChoices } from './sheets.ts'
 
 export interface Person extends Contact {
@@ -69,6 +71,9 @@ export interface Problem {
   problem: string
   /** The cell to correct, if one can be. */
   column?: Column
+  remedies?: readonly Remedy[]
+  /** Set if the row says that its person has died or left. */
+  departure?: 'deceased' | 'withdrawn'
 }
 
 export interface PeopleRead {
@@ -88,6 +93,8 @@ export interface ListChoices extends SheetChoices, TableChoices {
   cooperative?: string | undefined
   /** Lets rows with the same number through. The caller must hold them until an officer confirms it. */
   sharesPhones?: boolean | undefined
+  /** What officers made of the rows of earlier uploads. */
+  earlier?: readonly RowChange[] | undefined
 }
 
 /** The people of a spreadsheet (CSV or Excel) who can be paid, and the rows that must be corrected first. @throws Refusal */
@@ -114,6 +121,7 @@ export function readList(
   requireCodesAgree(sheet.text, table.header, template)
   const readAmount = listAmounts(table, template, choices)
   const readRow = rowReader(template, readAmount, choices.cooperative)
+  const findLost = lostCorrectionFinder(table, choices, readRow)
   const held: HeldRow[] = []
   const remarks: Remark[] = []
   const submissions = new Map<number, string>()
@@ -123,7 +131,10 @@ export function readList(
   /** IDs of rows with problems. */
   const others: string[] = []
   table.eachRow(row => {
-    const found = readRow(row)
+    let found = readRow(row)
+    // One release ends both doubts, so the officer sees both.
+    const lost = !('problem' in found) || found.column === 'status' ? findLost(row) : undefined
+    if (lost) found = 'problem' in found ? { ...found, problem: `${found.problem}. Also, ${lost.problem}` } : lost
     if (row.remark) remarks.push({ row: row.row, text: row.remark, isHeld: 'problem' in found })
     if ('problem' in found) {
       problems.push({ row: row.row, ...found })
@@ -197,7 +208,7 @@ export function readProblemRows(
       place: cell('place'),
       nationalId: readNationalId(cell('nationalId')),
       remark,
-      status: cells('status').map(readDeparture).find(Boolean) ?? departureIn(held?.problem ?? ''),
+      status: cells('status').map(readDeparture).find(Boolean) ?? held?.departure,
     })
   })
   return rows
@@ -324,14 +335,17 @@ function duplicates(
   const found = new Map<number, Problem>()
   const compare = (keyOf: (person: Person) => string, column: Column, what: string, remedy: string) => {
     const findFirst = indexByKey(people, keyOf)
-    const name = (row: number, other: number) =>
+    const named = new Set<number>()
+    const name = (row: number, other: number) => {
+      named.add(row)
       found.set(row, { row, kind: 'duplicate', column, problem: `${what} as row ${other}: ${remedy}` })
+    }
     for (const person of people) {
       const before = people[findFirst(keyOf(person))]?.row ?? person.row
       if (before === person.row) continue
       name(person.row, before)
       copies.add(person.row)
-      if (!found.get(before)?.problem.startsWith(what)) name(before, person.row)
+      if (!named.has(before)) name(before, person.row)
     }
   }
   if (!sharesPhones)

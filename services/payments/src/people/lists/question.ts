@@ -1,4 +1,5 @@
 import { Refusal } from '@nexus/kit/refusal'
+import type { Remedy } from '@nexus/kit/remedies'
 import type { Column } from './columns.ts'
 
 /** One thing that a list can say of a person, and where the file has it. */
@@ -24,6 +25,7 @@ export type ListQuestion = { code: string; message: string } & (
       doubtful?: string[] | undefined
     }
   | { about: 'encoding' | 'decimalMark' | 'sheet'; choices: string[] }
+  | { about: 'meaning'; column: Column }
   | { about: 'purpose'; purpose: string; import: number; people: number }
 )
 
@@ -31,9 +33,9 @@ export type ListQuestion = { code: string; message: string } & (
 export class Question extends Refusal {
   readonly #question: ListQuestion
 
-  /** @param advice how to answer on the command line */
-  constructor(question: ListQuestion, advice: string, details: Refusal['details'] = {}) {
-    super(question.code, `${question.message}${advice}`, details)
+  /** @param advice what the officer can change in the file. It follows the question's message, before the remedies */
+  constructor(question: ListQuestion, remedies: readonly Remedy[], advice = '', details: Refusal['details'] = {}) {
+    super(question.code, `${question.message}${advice}`, details, { remedies })
     this.#question = question
   }
 

@@ -1,10 +1,13 @@
 /** Says why a row of a list is held for its status or its remarks. The reader of all lists judges them. */
+
 import { excerpt } from '@nexus/kit/refusal'
 import { isHeld, isNo, isYes, readDeparture, saysStop } from '@nexus/kit/tables/status-words'
 import { createStatusCheck, type Objection } from '@nexus/kit/tables/statuses'
 import type { EachRecord } from '@nexus/kit/tables/table'
 import { wordSet } from '@nexus/kit/tables/words'
+import { toListField } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
+import type { Problem } from './people.ts'
 
 const is121Status = wordSet(
   'new, imported, invited, registered, validated, completed, startedRegistration, selectedForValidation, noLongerEligible, inclusionEnded, duplicate',
@@ -20,12 +23,6 @@ export const openStatusCheck = ({ names, places, mapping, harmless }: Header, ea
     kept: harmless.kept,
   })
 
-/** The departure that `explain` has named, from a status or a remark. */
-export const departureIn = (problem: string) => readDeparture(/ says "(\w+)": /.exec(problem)?.[1] ?? '')
-
-/** The column that `explain` has offered to call harmless. */
-export const doubtedColumn = (problem: string) => /--ignore-column "(.*)"$/.exec(problem)?.[1]
-
 const DOUBTS = {
   departure: 'may say that this person has died or left',
   'unknown-status': 'has an unknown status',
@@ -33,21 +30,40 @@ const DOUBTS = {
   unreviewed: 'has no approval, and other rows do',
 }
 
-/** Quotes known words only: a cell may hold anything, also a name. */
-export function explain({ kind, column, text, program, isRemark }: Objection, row: number): string {
+/** Says why a row is held. It quotes known words only: a cell may hold anything, also a name. */
+export function explain(
+  { kind, column, text, program, isRemark }: Objection,
+  row: number,
+): Omit<Problem, 'row' | 'kind'> {
   if (kind !== 'excluded')
-    return `"${excerpt(column)}" ${DOUBTS[kind]}: read it. If the row is right, add --release-row ${row}; if the whole column is harmless, add --ignore-column "${column}"`
-  const otherMeaning =
-    isRemark || program ? '' : '. If the column means something else, delete it, or add --column status='
-  if (saysStop(text)) return `${column} says not to pay: if that is wrong, change it and import the new list`
+    return {
+      problem: `"${excerpt(column)}" ${DOUBTS[kind]}: read it`,
+      column: 'status',
+      remedies: [
+        { name: 'releaseRow', value: row, when: 'the row is right' },
+        { name: 'ignoreColumn', value: [column], when: 'the whole column is harmless' },
+      ],
+    }
+  if (saysStop(text))
+    return { problem: `${column} says not to pay: if that is wrong, change it and import the new list` }
+  const hold = (problem: string): Pick<Problem, 'problem' | 'remedies'> =>
+    isRemark || program
+      ? { problem }
+      : {
+          problem: `${problem}. If the column means something else, delete it`,
+          remedies: [{ name: 'omitColumn', value: toListField('status'), isAlternative: true }],
+        }
   const departure = readDeparture(text)
   if (departure) {
     const step = departure === 'deceased' ? 'record the death' : 'leave them out in the register'
-    return `${column} says "${departure}": if that is wrong, change it and import the new list. If this person is registered already, also ${step}${otherMeaning}`
+    const problem = `${column} says "${departure}": if that is wrong, change it and import the new list. If this person is registered already, also ${step}`
+    return { ...hold(problem), departure }
   }
   const word = text.replace('validation_status_', '').replaceAll('_', ' ')
   const state = [isHeld, is121Status, isYes, isNo].some(isKnown => isKnown(word))
     ? `is "${word}"`
     : `is not "${program === '121' ? 'included' : 'approved'}"`
-  return `${column} ${state} in ${program ?? 'the list'}: if this person is to be paid, change it there and import the new list${otherMeaning}`
+  return hold(
+    `${column} ${state} in ${program ?? 'the list'}: if this person is to be paid, change it there and import the new list`,
+  )
 }

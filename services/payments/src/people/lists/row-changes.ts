@@ -1,4 +1,5 @@
 /** What officers made of the rows of uploaded lists. A row that comes again as it was gets the same changes. */
+
 import { hash } from 'node:crypto'
 import { formatLines } from '@nexus/kit/tables/bad-rows'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
@@ -6,18 +7,23 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { personKey, plainText } from '../../formats/same-person.ts'
 import { personal } from '../../store/encryption/personal.ts'
 import { readScope, scopedId } from '../register/identity.ts'
-import { type Correction, isRelease, release, type Table, type TableChoices } from './people-table.ts'
+import type { Column } from './columns.ts'
+import { type Correction, isRelease, release, type Table, type TableChoices, type TableRow } from './people-table.ts'
 
 export interface RowChange {
   /** Stands for the row as its file had it, wherever it stood. */
   fingerprint: string
   cells: Omit<Correction, 'row'>[]
   isLeftOut: boolean
+  /** Whose row it was, as `personKey` spells it. An earlier release's bridge does not say. */
+  person?: string
 }
 
 export interface ListChanges {
   corrections: readonly Correction[]
   leftOut: readonly number[]
+  /** All that is kept of earlier uploads. A correction among it that fits no row holds the row of its person. */
+  earlier?: readonly RowChange[]
 }
 
 export interface ChangeScope {
@@ -30,11 +36,21 @@ const COMPARED = ['person', 'name', 'phone', 'account', 'amount', 'place', 'nati
 
 const keyOf = ({ purpose = '', cooperative }: ChangeScope) => [plainText(purpose), readScope(scopedId(cooperative, ''))]
 
+/** Ledgers hold hashes of this form, so it must never change. It is shown to nobody. */
+const toHashed = (said: TableRow['said']): string =>
+  said
+    .map(
+      ({ column, text }) =>
+        `"${column.length > 40 ? `${column.slice(0, 40)}…` : column}" ${text ? `says "${text}"` : 'is empty'}`,
+    )
+    .sort()
+    .join(', ')
+
 /** By row. Equal rows are told apart by their order and their number, so that leaving out a copy never leaves out the only one. */
 function takeFingerprints(table: Table): Map<number, string> {
   const equal = new Map<string, number[]>()
-  table.eachOriginalRow(({ row, cell, remark }) => {
-    const key = hash('sha256', JSON.stringify([...COMPARED.map(cell), remark]), 'base64')
+  table.eachOriginalRow(({ row, cell, said }) => {
+    const key = hash('sha256', JSON.stringify([...COMPARED.map(cell), toHashed(said)]), 'base64')
     const rows = equal.get(key)
     if (rows) rows.push(row)
     else equal.set(key, [row])
@@ -44,15 +60,15 @@ function takeFingerprints(table: Table): Map<number, string> {
   )
 }
 
-/** Changes that an approver has refused are not among them. */
+/** Returns the kept changes, oldest first. Those that an approver has refused are not among them. */
 export const readRowChanges = (store: Store, scope: ChangeScope): RowChange[] =>
   store
-    .all<{ change: string }>(
-      `SELECT change FROM row_changes WHERE purpose = ? AND cooperative = ?
-       AND submitted NOT IN (SELECT number FROM imports WHERE refusedAt IS NOT NULL)`,
+    .all<{ change: string; person: string }>(
+      `SELECT change, person FROM row_changes WHERE purpose = ? AND cooperative = ?
+       AND submitted NOT IN (SELECT number FROM imports WHERE refusedAt IS NOT NULL) ORDER BY changedAt`,
       ...keyOf(scope),
     )
-    .map(({ change }) => JSON.parse(change))
+    .map(({ change, person }) => ({ ...JSON.parse(change), person }))
 
 /** The changes for those rows of a table that are as they were. */
 export function carryChanges(table: Table, kept: readonly RowChange[]): ListChanges {
@@ -65,6 +81,20 @@ export function carryChanges(table: Table, kept: readonly RowChange[]): ListChan
     if (isLeftOut) changes.leftOut.push(row)
   }
   return changes
+}
+
+/** Returns the corrections that fit no row of a table, by their person. A later one of a column replaces an earlier one. */
+export function findUnmatched(table: Table, kept: readonly RowChange[]): Map<string, Map<Column, string>> {
+  const unmatched = new Map<string, Map<Column, string>>()
+  const corrected = kept.filter(({ cells }) => cells.some(({ column }) => column !== 'status'))
+  if (corrected.length === 0) return unmatched
+  const present = new Set(takeFingerprints(table).values())
+  for (const { fingerprint, person = '', cells } of corrected) {
+    if (present.has(fingerprint)) continue
+    const own = unmatched.getOrInsert(person, new Map())
+    for (const { column, value } of cells) if (column !== 'status') own.set(column, value)
+  }
+  return unmatched
 }
 
 export function warnOfCarried({ corrections, leftOut }: ListChanges): ListWarning[] {
@@ -82,8 +112,12 @@ export function withEarlierChanges<List extends { table: Table; warnings: ListWa
 ): List {
   const carried = carryChanges(list.table, earlier)
   const warnings = warnOfCarried(carried)
-  if (warnings.length === 0) return list
-  const changed = readAgain({ corrections: [...carried.corrections, ...corrections], leftOut: carried.leftOut })
+  if (warnings.length === 0 && findUnmatched(list.table, earlier).size === 0) return list
+  const changed = readAgain({
+    corrections: [...carried.corrections, ...corrections],
+    leftOut: carried.leftOut,
+    earlier,
+  })
   return { ...changed, warnings: [...changed.warnings, ...warnings] }
 }
 

@@ -1,9 +1,10 @@
 import { excerpt } from '@nexus/kit/refusal'
+import type { Remedy } from '@nexus/kit/remedies'
 import { recordsBelow } from '@nexus/kit/tables/table'
 import { wordSet } from '@nexus/kit/tables/words'
 import { latinDigits } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
-import { type Column, columnsOf, resembles, usualHeader, wordOf } from './columns.ts'
+import { type Column, columnsOf, resembles, toListField, usualHeader, wordOf } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
 import { type FieldChoice, Question } from './question.ts'
 import { listTable, readListRecords } from './records.ts'
@@ -51,7 +52,9 @@ interface Doubt {
   doubtful?: string[]
   columns: readonly Column[]
   message: string
-  advice: string
+  /** What the officer can change in the file. */
+  advice?: string
+  remedies: Remedy[]
 }
 
 /** Makes sure that each column has one place. @throws Question about `columns` */
@@ -77,16 +80,19 @@ export function requireSettled(
       candidates: found.length > 0 ? found : suggest(header, column),
     }
   })
-  const { code, message, advice, doubtful } = doubt
+  const { code, message, advice, remedies, doubtful } = doubt
   throw new Question(
     { about: 'columns', code, message, headers: sampleColumns(text, header), fields, doubtful },
+    remedies,
     advice,
   )
 }
 
 const quote = (names: readonly string[], word: string): string =>
   names.map(name => `"${excerpt(name)}"`).join(` ${word} `)
-const option = (column: Column, header = 'HEADER'): string => `--column "${usualHeader(column)}=${header}"`
+const choose = (column: Column, more?: { column?: string | undefined; suggested?: string[] }) =>
+  ({ name: 'chooseColumn', value: { ...toListField(column), ...more } }) as const
+const omit = (column: Column) => ({ name: 'omitColumn', value: toListField(column) }) as const
 const suggest = ({ names }: Header, column: Column): string[] =>
   names.filter(name => resembles(name, column)).slice(0, MAX_SUGGESTED)
 
@@ -97,49 +103,48 @@ function findDoubt(text: string, header: Header, template: Template, amount: str
   const absent = used.find(column => mapping[column] && places[column].length === 0)
   if (absent) {
     const message = `no column is called ${quote([mapping[absent] ?? ''], '')}`
-    return { code: 'no-column', columns: [absent], message, advice: ': spell it as in the header' }
+    return { code: 'no-column', columns: [absent], message, advice: ': spell it as in the header', remedies: [] }
   }
   const [first] = missing
   if (first) {
-    const likely = suggest(header, first)
-    const advice = [
-      `: call it "${usualHeader(first)}" in the header, or choose it with ${option(first)}`,
-      likely.length > 0 && ` (${quote(likely, 'or')}?)`,
-      missing.includes('amount') && '. If everybody gets the same, add --amount',
-      first === 'person' && '. Give each person an ID that never changes: it keeps anybody from being paid twice',
-      first === 'person' &&
-        !paysCash(template) &&
-        '. If the list has none, add --column id= to know people by their numbers',
+    const remedies: Remedy[] = [
+      { ...choose(first, { suggested: suggest(header, first) }), when: 'the column has another header' },
     ]
+    if (missing.includes('amount')) remedies.push({ name: 'amount', value: true, when: 'everybody gets the same' })
+    if (first === 'person' && !paysCash(template))
+      remedies.push({ ...omit(first), when: 'the list has no IDs, so that each number counts as one person' })
+    const why =
+      first === 'person' ? '. Give each person an ID that never changes: it keeps anybody from being paid twice' : ''
     const message = `no column of the ${missing.map(wordOf).join(', ')}`
-    return { code: 'no-column', columns: missing, message, advice: advice.filter(Boolean).join('') }
+    const advice = `: call it "${usualHeader(first)}" in the header${why}`
+    return { code: 'no-column', columns: missing, message, advice, remedies }
   }
-  const which = (column: Column, message: string, advice: string): Doubt => ({
+  const which = (column: Column, message: string, ...remedies: Remedy[]): Doubt => ({
     code: 'which-column',
     columns: [column],
     message,
-    advice,
+    remedies,
   })
   const double = used.find(column => places[column].length > 1 && !takesSeveral(column, template))
   if (double) {
     const message = `${quote(named(double), 'and')} can both be the ${wordOf(double)}`
-    return which(double, message, `: choose one with ${option(double)}`)
+    return which(double, message, choose(double))
   }
   if (mapping.person && mapping.person !== header.keptMapping.person && isRowNumber(text, header))
     return which(
       'person',
       `${quote(named('person'), '')} only numbers the rows, so the next list would give these IDs to other people. Choose another column, or say that the list has no IDs`,
-      ` with ${option('person', '')}`,
+      omit('person'),
     )
   const [amountPlace] = places.amount
   if (amountPlace === undefined) return null
   const clash = used.find(
     column => ['person', 'phone', 'account'].includes(column) && places[column][0] === amountPlace,
   )
-  if (clash) return which('amount', `${quote(named('amount'), '')} cannot be the ${wordOf(clash)} and the amount`, '')
+  if (clash) return which('amount', `${quote(named('amount'), '')} cannot be the ${wordOf(clash)} and the amount`)
   if (amount !== undefined && hasCell(text, header, amountPlace, /\S/)) {
     const message = `the list has amounts in ${quote(named('amount'), '')}, and there is an amount for everybody too`
-    return which('amount', message, `: leave out --amount, or add ${option('amount', '')}`)
+    return which('amount', message, { name: 'amount', value: false }, { ...omit('amount'), isAlternative: true })
   }
   const [factor] = places.multiplier
   if (amount !== undefined || factor === undefined || mapping.multiplier !== undefined) return null
@@ -147,16 +152,19 @@ function findDoubt(text: string, header: Header, template: Template, amount: str
   return which(
     'multiplier',
     `${quote(named('amount'), '')} may or may not include ${quote(named('multiplier'), '')}`,
-    `: to multiply, add ${option('multiplier', names[factor])}; if it does, add ${option('multiplier', '')}`,
+    { ...choose('multiplier', { column: names[factor] }), when: 'it must be multiplied' },
+    { ...omit('multiplier'), when: 'it is multiplied already' },
   )
 }
 
 function findRivalDoubt(text: string, header: Header, template: Template, isAmountGuessed?: boolean): Doubt | null {
   const found = findDoubtfulColumns(text, header, template, isAmountGuessed)
   if (!found) return null
-  const ignore = found.columns.map(name => `--ignore-column "${name}"`).join(' ')
-  const advice = `: choose the right column with --column "FIELD=HEADER", or add ${ignore}`
-  return { code: 'doubtful-column', columns: [], doubtful: found.columns, message: found.message, advice }
+  const remedies: Remedy[] = [
+    { name: 'chooseColumns', value: true },
+    { name: 'ignoreColumn', value: found.columns, isAlternative: true },
+  ]
+  return { code: 'doubtful-column', columns: [], doubtful: found.columns, message: found.message, remedies }
 }
 
 const namesRowNumber = wordSet(

@@ -21,12 +21,7 @@ export function readSheet(bytes: Uint8Array, template: Template, choices: SheetC
     })
   } catch (cause) {
     if (!isUndecodable(cause)) throw cause
-    const { code, details } = cause
-    const message = `${details['problem']}: save the table as CSV UTF-8 or as a workbook`
-    throw new Question(
-      { about: 'encoding', code, message, choices: [...USUAL_ENCODINGS] },
-      ', or give --encoding',
-      details,
-    )
+    const { code, message, remedies, details } = cause
+    throw new Question({ about: 'encoding', code, message, choices: [...USUAL_ENCODINGS] }, remedies, '', details)
   }
 }

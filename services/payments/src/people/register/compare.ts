@@ -146,7 +146,8 @@ export function compareWithRegister(
         row,
         kind: 'duplicate',
         column: 'person',
-        problem: `${OTHERS_NUMBER}: correct the ID or the number. If both are right, use nexus pay import --confirm ID`,
+        problem: `${OTHERS_NUMBER}: correct the ID or the number`,
+        remedies: [{ name: 'confirmId', value: true, when: 'both are right' }],
       })
   }
   return { differences, held }

@@ -1,3 +1,4 @@
+import type { Remedy } from '@nexus/kit/remedies'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { personKey, targetKey } from '../../formats/same-person.ts'
 import { indexByKey } from '../lists/key-index.ts'
@@ -15,6 +16,7 @@ import {
   memberId,
   OTHERS_NUMBER,
   OWN_IDS,
+  readScope,
   STRANGER,
   shownId,
 } from './identity.ts'
@@ -35,6 +37,14 @@ export interface Enrolled {
   held: Problem[]
   differences: Differences
 }
+
+type Doubt = Pick<Problem, 'problem' | 'remedies'>
+
+/** Returns a problem that the officer can overrule. @param when the case in which she should */
+const confirmable = (problem: string, when: string, ...others: Remedy[]): Doubt => ({
+  problem,
+  remedies: [...others, { name: 'confirmId', value: true, when }],
+})
 
 /**
  * Gives people an account on chain, or corrects their number. The account follows from the ID as typed, so a row that would redirect another person's
@@ -72,17 +82,24 @@ export async function enrol(vault: OpenVault, request: Enrolment, store?: Store)
     const isTwin = (other: string) =>
       (isScoped(other) || isScoped(person)) && vault.entries(other).at(-1)?.to === listed.to
     const doubt = !last && otherBooks.map(other => findDoubt(other, person, listed)).find(Boolean)
-    let problem: string | undefined
+    const twin = last ? undefined : byMember.get(memberId(person))?.find(isTwin)
+    let problem: Doubt | undefined
     if ((difference === 'otherPerson' && (last || isScoped(person))) || hasCollision(entries))
-      problem = `${STRANGER}. ${OWN_IDS}. If the ID and its payouts are this person's, add --confirm ID`
-    else if (!last && byMember.get(memberId(person))?.some(isTwin))
-      problem =
-        'this ID and number are registered under another cooperative, or under none: use --cooperative as before. For a second account, add --confirm ID'
-    else if (doubt) problem = `${doubt}. For somebody else, add --confirm ID`
-    else problem = findClash(listed, last)
+      problem = confirmable(STRANGER, "the ID and its payouts are this person's", OWN_IDS)
+    else if (twin !== undefined)
+      problem = confirmable(
+        'this ID and number are registered under another cooperative, or under none',
+        'she is to have a second account',
+        { name: 'earlierCooperative', value: readScope(twin) },
+      )
+    else if (doubt) problem = confirmable(doubt, 'this is somebody else')
+    else {
+      const clash = findClash(listed, last)
+      if (clash) problem = confirmable(`${clash}: correct the list`, 'it is right')
+    }
     done.differences[difference]++
     if (problem !== undefined && !isConfirmed) {
-      done.held.push({ row, kind: 'duplicate', column: 'person', problem })
+      done.held.push({ row, kind: 'duplicate', column: 'person', ...problem })
       continue
     }
     done.people.push(listed)
@@ -110,14 +127,13 @@ function clashFinder(vault: OpenVault, people: readonly Person[]) {
   return (listed: Person, last: VaultEntry | undefined): string | undefined => {
     const key = keyOf(listed)
     if (last && keyOf(last) === key) return undefined
-    const advice = 'correct the list. If it is right, add --confirm ID'
     const twin = [people[findPlace(key)], repeated.get(key)?.[0]].find(one => one && one.row !== listed.row)
     const where = twin ? ` (see row ${twin.row})` : ''
-    if (owners.get(key)?.some(owner => owner !== personKey(listed.person))) return `${OTHERS_NUMBER}${where}: ${advice}`
-    if (twin) return `another row has the same number${where}: ${advice}`
+    if (owners.get(key)?.some(owner => owner !== personKey(listed.person))) return `${OTHERS_NUMBER}${where}`
+    if (twin) return `another row has the same number${where}`
     const taker = last && people[findPlace(keyOf(last))]
     if (!taker || owners.get(keyOf(taker))?.includes(personKey(taker.person))) return undefined
-    return `row ${taker.row} has this person's number under another ID: ${advice}`
+    return `row ${taker.row} has this person's number under another ID`
   }
 }
 

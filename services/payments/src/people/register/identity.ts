@@ -1,5 +1,7 @@
 /** When two rows are one person. Lists, sales and payouts all ask here. */
+
 import { inputError } from '@nexus/kit/errors'
+import type { Remedy } from '@nexus/kit/remedies'
 import { plainWords } from '../../formats/letters.ts'
 import { personKey } from '../../formats/same-person.ts'
 
@@ -81,5 +83,5 @@ export function hasCollision(entries: readonly (Identity & { isConfirmed?: boole
 }
 
 export const STRANGER = 'this ID belongs to a person with another name and number'
-export const OWN_IDS = 'If this list has IDs of its own, name its cooperative with --cooperative'
+export const OWN_IDS: Remedy = { name: 'cooperative', value: true, when: 'this list has IDs of its own' }
 export const OTHERS_NUMBER = 'this number belongs to another ID'

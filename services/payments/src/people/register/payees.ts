@@ -30,7 +30,8 @@ export interface RegisteredPayee {
   hasOpenHit: boolean
 }
 
-const COLLISION = 'two people were registered under this ID: import its owner with `nexus fiat import --confirm ID`'
+const COLLISION =
+  'two people were registered under this ID: import its owner with `nexus fiat import`, and confirm the ID'
 
 const LISTED = 'confirmed to be on a list of sanctions'
 export const OPEN_HIT = 'a sanctions hit is open: answer it with `nexus fiat screen`'

@@ -36,7 +36,7 @@ export interface Complaint extends Received {
 }
 
 export const noSuchComplaint = () =>
-  inputError('no-such-complaint', 'no complaint has this reference: see `nexus fiat sales --complaints`')
+  inputError('no-such-complaint', 'no complaint has this reference: see the list of complaints')
 
 /** A reference as somebody typed it, with or without its letter. */
 export function parseReference(typed: string): string | null {

@@ -13,7 +13,7 @@ import { ensureAllowance, listReserved } from './funds.ts'
 import { awaitsRows, closeBatch } from './groups/closing.ts'
 import { groupsOf } from './groups/records.ts'
 import { recoverBatches } from './groups/recover.ts'
-import { SOLD_OUT, whyNotAsk, whyPaused, whyStop } from './offer.ts'
+import { notBought, SOLD_OUT, whyNotAsk, whyPaused, whyStop } from './offer.ts'
 import { SELF_SOLD } from './person.ts'
 import type { Sale } from './sale-types.ts'
 import { type Change, changeSale, findSales } from './sales.ts'
@@ -27,6 +27,7 @@ const EXPIRY_MS = 86_400_000
 const RESERVED = 'others were asked for the rest of the offer'
 /** Reasons with this beginning raise an alarm at once. */
 export const LACKS = 'the seller lacks'
+export const LACKS_GAS = `${LACKS} gas`
 /** A request expires after `requestMs`, also in our own queue. So a list's members are admitted so many at a time, while fewer wait. */
 const MAX_QUEUED = 1_000
 const NEW = "state = 'new' AND cover = ?"
@@ -87,7 +88,7 @@ export async function admitSales(deps: SellerDeps, cover: Hex, maxQueued = MAX_Q
     if (standsStill(chain)) return 'the chain stands still'
     if (!fees) return 'gas costs more than transactions.mostGweiPerGas'
     if (ether < purchasesWith(sale) * (gasPerSale * fees.feePerGas + l1Fee))
-      return `${LACKS} gas: ${account} has only ${formatNative(ether, chainId)}`
+      return `${LACKS_GAS}: ${account} has only ${formatNative(ether, chainId)}`
     if (tokens < priceAssets + sale.priceAssets)
       return `${LACKS} tokens: ${account} has only ${amountText(tokens, asset)}`
     if (!isApproved) return 'the token is being approved'
@@ -113,12 +114,11 @@ export async function admitSales(deps: SellerDeps, cover: Hex, maxQueued = MAX_Q
       const end =
         closed ??
         (sale.sumAssets > offer.capacityAssets ? SOLD_OUT : null) ??
-        (nowMs - sale.sinceMs > EXPIRY_MS ? 'it could not be asked for within a day' : null)
+        (nowMs - sale.sinceMs > EXPIRY_MS ? notBought('it could not be asked for within a day') : null)
       const wait = end === null ? whyWait(sale) : null
       let change: Change = { state: sale.payer ? 'paid' : 'asked' }
-      const left = wait === null ? whyBuyerLeft(deps, sale) : null
-      if (left) change = { state: 'declined', reason: left.problem, cause: left.reason, dueMs: null }
-      else if (end !== null) change = { state: 'declined', reason: end, dueMs: null }
+      const objection = wait === null ? (whyBuyerLeft(deps, sale) ?? end) : null
+      if (objection) change = { state: 'declined', reason: objection.problem, cause: objection.reason, dueMs: null }
       else if (wait !== null) change = { reason: wait, dueMs: nowMs + config.confirmMs }
       else {
         room -= listed

@@ -1,5 +1,5 @@
 import { setAlarm } from '@nexus/runtime/alarms/alarms'
-import { LACKS } from './admit.ts'
+import { LACKS, LACKS_GAS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { AWAITS_BATCH, type Sale } from './sale-types.ts'
 import { findSales } from './sales.ts'
@@ -28,7 +28,8 @@ export function watchSales(deps: Pick<SellerDeps, 'store' | 'clock' | 'config' |
   )
   setAlarm(deps, 'premiums-late', late && `sales wait too long: ${late}`)
   const [unfunded] = findSales(store, "state IN ('new', 'paid') AND dueMs >= 0 AND reason LIKE ? LIMIT 1", `${LACKS}%`)
-  setAlarm(deps, 'premiums-unfunded', unfunded ? `sales wait, because ${unfunded.reason}` : null)
+  const causedBy = unfunded?.reason.startsWith(LACKS_GAS) ? ['no-ether', 'gas-low'] : []
+  setAlarm(deps, 'premiums-unfunded', unfunded ? `sales wait, because ${unfunded.reason}` : null, causedBy)
   const unclear = nameSales(store, "state = 'unclear'")
   setAlarm(deps, 'premiums-unclear', unclear && `sales need a person: ${unclear}`)
 }

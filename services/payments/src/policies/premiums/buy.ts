@@ -15,7 +15,7 @@ import { buyBatches } from './groups/purchase.ts'
 import { groupsOf } from './groups/records.ts'
 import { findUnclaimed } from './groups/recover.ts'
 import { findInsured } from './holdings.ts'
-import { SOLD_OUT, whyNotBuy, whyPaused, whyStop } from './offer.ts'
+import { notBought, SOLD_OUT, whyNotBuy, whyPaused, whyStop } from './offer.ts'
 import { priceInAssets } from './price.ts'
 import type { Sale } from './sale-types.ts'
 import { changeSale, findSales, total } from './sales.ts'
@@ -45,16 +45,16 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
   let capacity = offer.capacityAssets - total(ofCover, 'sumAssets')
 
   const nowMs = clock.nowMs()
-  const whyRefund = (sale: Sale): string | null => {
+  const whyRefund = (sale: Sale): Objection | null => {
     if (closed !== null) return closed
-    if (isOfFormerKey(deps, sale)) return "the seller's key was replaced: sell it again"
+    if (isOfFormerKey(deps, sale)) return notBought("the seller's key was replaced: sell it again")
     if (sale.sumAssets > offer.capacityAssets) return SOLD_OUT
-    if (priceInAssets(offer, sale.sumAssets) > sale.priceAssets) return 'the price has risen'
+    if (priceInAssets(offer, sale.sumAssets) > sale.priceAssets) return notBought('the price has risen')
     if (nowMs - sale.sinceMs > config.buyMs) {
-      if (sale.priceAssets > tokens) return 'the seller had no tokens to buy it'
-      if (sale.failedPurchases > 0) return sale.reason
+      if (sale.priceAssets > tokens) return notBought('the seller had no tokens to buy it')
+      if (sale.failedPurchases > 0) return notBought(sale.reason)
     }
-    return sale.failedPurchases >= MAX_FAILED_PURCHASES ? sale.reason : null
+    return sale.failedPurchases >= MAX_FAILED_PURCHASES ? notBought(sale.reason) : null
   }
 
   const chosen: Sale[] = []
@@ -65,7 +65,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
       const objection = whyEnded(deps, sale) ?? whyBuyerLeft(deps, sale) ?? lateChecks.get(sale)?.()
       if (lateChecks.has(sale)) changeSale(store, sale, { cause: '' }, nowMs)
       const state = sale.payer ? 'declined' : 'refunding'
-      const reason = whyRefund(sale)
+      const refund = whyRefund(sale)
       const dueMs = nowMs + config.confirmMs
       if (insured.has(sale) || findUnclaimed(store, sale))
         changeSale(store, sale, { state: 'unclear', reason: INSURED }, nowMs)
@@ -73,7 +73,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
       else if (objection) changeSale(store, sale, { state, reason: objection.problem, cause: objection.reason }, nowMs)
       // the time of a pause counts against no limit
       else if (paused !== null) changeSale(store, sale, { reason: paused, sinceMs: nowMs, dueMs }, nowMs)
-      else if (reason !== null) changeSale(store, sale, { state, reason }, nowMs)
+      else if (refund) changeSale(store, sale, { state, reason: refund.problem, cause: refund.reason }, nowMs)
       else if (sale.priceAssets > tokens)
         changeSale(store, sale, { reason: `${LACKS} tokens in ${account}`, dueMs }, nowMs)
       else if (sale.sumAssets > capacity) changeSale(store, sale, { dueMs }, nowMs)

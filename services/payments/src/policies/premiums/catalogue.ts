@@ -1,10 +1,14 @@
 /** What a seller sells, and which of it a buyer means. */
+
 import { isPoolId, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import type { Remedy } from '@nexus/kit/remedies'
 import type { Hex } from 'viem'
 import { MAX_NAME } from '../../formats/config/premiums.ts'
 import { plainWords } from '../../formats/letters.ts'
+import { toListField } from '../../people/lists/columns.ts'
+import type { Objection } from '../reasons.ts'
 import type { SellerDeps } from './deps.ts'
 import type { Offer } from './offer.ts'
 
@@ -124,11 +128,14 @@ export async function findChoiceWarning(
   { offers }: CatalogueDeps,
   sold: readonly SoldOffer[],
   chosen: SoldOffer,
-): Promise<string | undefined> {
+): Promise<{ warning: string; remedy?: Remedy } | undefined> {
   for (const { cover, name } of sold.filter(one => poolIdOf(one.cover) !== poolIdOf(chosen.cover))) {
     const other = await offers.recent(cover)
     if (other.sale === 'on-sale' && isOtherPeril(other, await offers.recent(chosen.cover)))
-      return `the people of ${chosen.place} get "${chosen.name}". For "${name}", sell with --cover ${cover}`
+      return {
+        warning: `the people of ${chosen.place} get "${chosen.name}"`,
+        remedy: { name: 'sellOffer', value: cover, when: `you mean "${name}"` },
+      }
   }
   return undefined
 }
@@ -156,13 +163,16 @@ async function listRivals(
 }
 
 /** A pool's ID serves a list with several places, so it is named where it tells the choices apart. */
-function askForChoice(problem: string, choices: readonly SoldOffer[]): string {
+function askForChoice(problem: string, choices: readonly SoldOffer[]): Objection {
   const byPool = Map.groupBy(choices, ({ cover }) => poolIdOf(cover))
-  const named = choices.map(
-    ({ cover, name, place }) => `"${name}" (${place && byPool.size === choices.length ? poolIdOf(cover) : cover})`,
-  )
-  return `${problem}: choose one with --cover: ${named.join(' or ')}`
+  const value = choices.map(({ cover, name, place }) => ({
+    name,
+    id: place && byPool.size === choices.length ? poolIdOf(cover) : cover,
+  }))
+  return noOffer(problem, { name: 'chooseOffer', value })
 }
+
+const noOffer = (problem: string, remedy: Remedy): Objection => ({ reason: 'no-offer', problem, remedies: [remedy] })
 
 /**
  * @param cover with a pool's ID, the place chooses among that pool's offers
@@ -175,7 +185,7 @@ export async function chooseOffer(
   cover: Hex | undefined,
   place: string,
   isByPlace = false,
-): Promise<SoldOffer | string> {
+): Promise<SoldOffer | Objection> {
   const local = sold.filter(one => one.place && placeKey(one.place) === placeKey(place))
   const meant = sold.filter(one => !cover || namesCover(cover, one.cover))
   if ((cover && meant.length < 2) || !sellsPools(deps)) {
@@ -183,7 +193,10 @@ export async function chooseOffer(
     const isElsewhere = named.place && local.length > 0 && !local.includes(named)
     for (const own of isElsewhere ? local : [])
       if (!isOtherPeril(await deps.offers.read(named.cover), await deps.offers.read(own.cover)))
-        return `this cover is for ${named.place}, and this person's place has its own: ${isOfRail(deps, own.cover) ? `sell with --cover ${poolIdOf(own.cover)}` : 'leave out --cover'}`
+        return noOffer(`this cover is for ${named.place}, and this person's place has its own`, {
+          name: 'sellOffer',
+          value: isOfRail(deps, own.cover) ? poolIdOf(own.cover) : null,
+        })
     return named
   }
   const places = [...new Set(meant.map(one => one.place))]
@@ -198,6 +211,10 @@ export async function chooseOffer(
   const problem = place === '' ? 'the place is missing' : 'no offer is for this place'
   return (
     only ??
-    `${problem}: use one of ${places.filter(Boolean).join(', ')}. If another column has it, add --column place=HEADER`
+    noOffer(`${problem}: use one of ${places.filter(Boolean).join(', ')}`, {
+      name: 'chooseColumn',
+      value: toListField('place'),
+      when: 'another column has it',
+    })
   )
 }

@@ -3,7 +3,6 @@ import { createHash } from 'node:crypto'
 import { max } from '@nexus/kit/bigint'
 import { moneyText } from '../../formats/currency.ts'
 import type { Limits, Wallet } from '../../transfers/connections/deposits.ts'
-import { causeOf } from '../causes.ts'
 import type { NewSale, Row } from '../plan.ts'
 import { splitPremium } from '../premium.ts'
 import type { Objection } from '../reasons.ts'
@@ -32,7 +31,7 @@ export async function draftSale(
   const { provider, network, buyers, currency, clock } = deps
   const { buyer, request } = row
   const closed = whyNotAsk(offer, deps.account)
-  if (closed) return { reason: causeOf(closed), problem: closed }
+  if (closed) return closed
   const wallet = await findBuyerWallet(deps, row)
   if ('problem' in wallet) return wallet
   if (wallet.isOffline && !request.payer)

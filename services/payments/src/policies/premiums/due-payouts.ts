@@ -194,7 +194,7 @@ export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): ()
         problems.push(`buyers can collect ${text(inPools)}, and no keeper does it for them`)
       if (inAccounts > 0n)
         problems.push(
-          `buyers are owed ${text(inAccounts)}: ${config.initiator} runs nexus fiat order --approver ${config.approver}, who then runs nexus fiat approve`,
+          `buyers are owed ${text(inAccounts)}: ${config.initiator} runs nexus fiat order for the approver ${config.approver}, who then runs nexus fiat approve`,
         )
     }
     const orders = JSON.stringify(countsOf(store))

@@ -1,16 +1,17 @@
 /** A cooperative's list, which may have no IDs and may be a corrected one. */
 
 import { readPhone } from '@nexus/kit/destination'
-import { Refusal } from '@nexus/kit/refusal'
+import { refusal } from '@nexus/kit/refusal'
 import { findCurrencies } from '../../formats/currency-signs.ts'
 import { personKey, phoneId } from '../../formats/same-person.ts'
 import { isBank, type TableTemplate, type Template } from '../../formats/template.ts'
-import { COLUMNS, type Column, headerKey, readFallbackHeader } from '../../people/lists/columns.ts'
+import { COLUMNS, type Column, headerKey, readFallbackHeader, toListField } from '../../people/lists/columns.ts'
 import type { Mapping } from '../../people/lists/header.ts'
 import type { ListChoices } from '../../people/lists/people.ts'
 import { type FieldChoice, Question } from '../../people/lists/question.ts'
 import { isScoped, scopedId } from '../../people/register/identity.ts'
 import { readPayees } from '../../transfers/read-payees.ts'
+import type { Objection } from '../reasons.ts'
 import { isPhoneId } from './person.ts'
 import type { ListedSale } from './routes.ts'
 import type { Buyer } from './sales-request.ts'
@@ -96,10 +97,7 @@ export function readMembers(
       choices.columns?.person === '' ||
       (choices.columns?.person === undefined && id?.candidates.every(one => one === phone?.chosen))
     if (hasNoIds && phone?.isRequired && phone.candidates.length === 0 && !choices.columns?.phone)
-      throw new Refusal(
-        'no-column',
-        'no column of the phone: call it "phone" in the header, or choose it with --column "phone=HEADER"',
-      )
+      throw noColumn('phone', 'no column of the phone: call it "phone" in the header')
     if (!hasNoIds || !phone?.chosen) throw error
     const list = readPayees(folder, bytes, template, {
       ...choices,
@@ -133,7 +131,7 @@ export function readContacts(
 ): ReturnType<typeof readPayees> {
   try {
     const list = readMembers(folder, bytes, template, choices)
-    if (list.hasNoIds) throw new Refusal('no-column', NEEDS_IDS)
+    if (list.hasNoIds) throw noColumn('person', NEEDS_IDS)
     return list
   } catch (error) {
     if (!(error instanceof Question) || error.question.about !== 'columns' || choices.amount !== undefined) throw error
@@ -144,7 +142,12 @@ export function readContacts(
 }
 
 const NEEDS_IDS =
-  'no column of the ID: call it "id" in the header, or choose it with --column "id=HEADER". A member who bought without an ID has one from her first number, such as tel-254712345678. To change her number, import only her row, with that ID'
+  'no column of the ID. A member who bought without an ID has one from her first number, such as tel-254712345678. To change her number, import only her row, with that ID: call it "id" in the header'
+
+const noColumn = (column: Column, reason: string) =>
+  refusal('no-column', reason, {}, [
+    { name: 'chooseColumn', value: { ...toListField(column), suggested: [] }, isAlternative: true },
+  ])
 
 /**
  * Compares a list with its cooperative's earlier sales of a cover. Without IDs, a corrected number looks like a new member, and no PIN
@@ -174,5 +177,9 @@ export function compareMembers<T extends Buyer>(
   return { buyers: all.filter(one => !isDoubtful(one)), held: all.filter(isDoubtful), missing }
 }
 
-export const MAYBE_CORRECTED =
-  'held, because this may be the corrected number of a missing member. If so, sell to her with --id (as shown), --phone and --amount. If not, keep the missing rows in the list'
+export const MAYBE_CORRECTED: Objection = {
+  reason: 'same-person',
+  problem: 'this may be the corrected number of a missing member. If it is not, keep the missing rows in the list',
+  remedies: [{ name: 'sellAtNewNumber', value: true, when: 'it is' }],
+  isHeld: true,
+}

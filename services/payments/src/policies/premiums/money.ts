@@ -106,10 +106,15 @@ async function followDeposit(deps: MoneyDeps, sale: Sale): Promise<Change> {
     if (sale.state === 'covered') return keep(deps, sale)
     const payment = { paidAmount: report.amount, ...(sale.policy && { receipt: report.receipt ?? '' }) }
     const wrong = `the payment was ${moneyText(report.amount, sale.currency)}, which is not the price`
-    if (report.amount !== sale.priceAmount) return confirmed({ ...payment, state: 'refunding', reason: wrong })
+    if (report.amount !== sale.priceAmount)
+      return confirmed({ ...payment, state: 'refunding', reason: wrong, cause: 'wrong-amount' })
     // INV-PREM-1: before a restore, a late premium may have gone back, and a lost journal holds no declined sale.
     const isReturned = sale.state === 'declined' && (await provider.checkRefund(sale.id, 0)).status !== 'not-found'
-    return confirmed(isReturned ? { ...payment, state: 'refunding', reason: PAID_LATE } : { ...payment, state: 'paid' })
+    return confirmed(
+      isReturned
+        ? { ...payment, state: 'refunding', reason: PAID_LATE, cause: 'paid-late' }
+        : { ...payment, state: 'paid' },
+    )
   }
   if (sale.state === 'declined') return keep(deps, sale)
   if (sale.state === 'covered')

@@ -13,6 +13,7 @@ import { inputError } from '@nexus/kit/errors'
 import { DAY_MS, formatUtcSeconds } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/service/clock'
 import { type Address, type Hex, isAddressEqual } from 'viem'
+import type { Objection } from '../reasons.ts'
 
 /** An offer's fixed terms, and its sale as it is now. */
 export type Offer = Sale &
@@ -126,16 +127,18 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
  * Why sales that have started must not go on, or null. Their sums were checked at the start.
  * @throws NexusError `measurement-unchecked`, which is retryable: an outage ends no sale
  */
-export async function whyStop(offers: Offers, cover: Hex): Promise<string | null> {
+export async function whyStop(offers: Offers, cover: Hex): Promise<Objection | null> {
   const refusal = findRefusal(await offers.check(cover, null))
   if (refusal?.code === 'measurement-unchecked') throw findingError(refusal)
-  return refusal ? findingSummary(refusal) : null
+  return refusal ? notBought(findingSummary(refusal)) : null
 }
 
 /** She needs time to enter her PIN, and we need time to buy. */
 const CLOSING_SECONDS = 15 * 60
 
-export const SOLD_OUT = 'the offer is sold out'
+export const SOLD_OUT: Objection = { reason: 'sold-out', problem: 'the offer is sold out' }
+export const notBought = (problem: string): Objection => ({ reason: 'not-bought', problem })
+const closed = (problem: string): Objection => ({ reason: 'sale-closed', problem })
 
 const pauseText = (until: number): string => `sales are paused until ${formatUtcSeconds(until)}`
 
@@ -144,21 +147,26 @@ export const whyPaused = ({ sale, pausedUntil, saleEndsAt }: Offer): string | nu
   sale === 'suspended' && pausedUntil !== undefined && pausedUntil < saleEndsAt ? pauseText(pausedUntil) : null
 
 /** Why this account cannot buy the offer now, or null. */
-export function whyNotBuy({ sale, suspension, pausedUntil, pool, subsidy }: Offer, account: Address): string | null {
-  if (sale === 'upcoming') return 'the sale has not begun'
-  if (suspension === 'sales-ended') return 'all sales have ended permanently'
-  if (sale === 'closed') return 'the sale has closed'
-  if (pausedUntil !== undefined) return pauseText(pausedUntil)
-  if (sale === 'suspended') return `the sale is suspended (${suspension})`
-  if (pool.isManagerSeller && !isAddressEqual(pool.manager, account)) return "only the pool's seller can buy the offer"
-  if (subsidy?.seller && !isAddressEqual(subsidy.seller, account)) return 'the sponsor has named another seller'
-  if (sale === 'sold-out' && pool.capitalAssets === 0n)
-    return 'the pool has no capital: nobody deposited before it started, so open a new pool'
-  if (sale === 'sold-out') return subsidy?.budgetAssets === 0n ? "the sponsor's budget is empty" : SOLD_OUT
-  return null
+export function whyNotBuy({ sale, suspension, pausedUntil, pool, subsidy }: Offer, account: Address): Objection | null {
+  if (sale === 'upcoming') return closed('the sale has not begun')
+  if (suspension === 'sales-ended') return closed('all sales have ended permanently')
+  if (sale === 'closed') return closed('the sale has closed')
+  if (pausedUntil !== undefined) return closed(pauseText(pausedUntil))
+  if (sale === 'suspended') return closed(`the sale is suspended (${suspension})`)
+  if (pool.isManagerSeller && !isAddressEqual(pool.manager, account))
+    return notBought("only the pool's seller can buy the offer")
+  if (subsidy?.seller && !isAddressEqual(subsidy.seller, account))
+    return notBought('the sponsor has named another seller')
+  if (sale !== 'sold-out') return null
+  if (pool.capitalAssets === 0n)
+    return {
+      reason: 'no-capital',
+      problem: 'the pool has no capital: nobody deposited before it started, so open a new pool',
+    }
+  return subsidy?.budgetAssets === 0n ? { ...SOLD_OUT, problem: "the sponsor's budget is empty" } : SOLD_OUT
 }
 
 /** Why nobody should be asked to pay for the offer now, or null. */
-export const whyNotAsk = (offer: Offer, account: Address): string | null =>
+export const whyNotAsk = (offer: Offer, account: Address): Objection | null =>
   whyNotBuy(offer, account) ??
-  (offer.saleEndsAt - offer.pool.readAt < CLOSING_SECONDS ? 'the sale closes within 15 minutes' : null)
+  (offer.saleEndsAt - offer.pool.readAt < CLOSING_SECONDS ? closed('the sale closes within 15 minutes') : null)

@@ -1,3 +1,4 @@
+import type { Remedy } from '@nexus/kit/remedies'
 import type { Address, Hex } from 'viem'
 import type { Objection, Reason } from '../reasons.ts'
 import type { SaleState } from './sale-types.ts'
@@ -72,5 +73,7 @@ export type Started =
       /** Why a known sale has ended. */
       cause?: Reason
       warning?: string
+      /** Those of the warning. */
+      remedies?: readonly Remedy[] | undefined
     }
   | ({ kind: 'refused' | 'unknown'; problem: string } & Partial<Objection>)

@@ -1,7 +1,7 @@
 import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { bookNowMs } from '../../store/calendar.ts'
-import { causeOf } from '../causes.ts'
+import { causeOfFailure } from '../causes.ts'
 import { addEvent } from '../events.ts'
 import { insertRow, updateRow } from '../rows.ts'
 import { updateStatus } from '../status.ts'
@@ -51,7 +51,7 @@ function stampStep(sale: Sale, { state, paidAmount, reason = '' }: Change, atMs:
   if (state === 'covered') facts.boughtMs = atMs
   if (state === 'refunded') facts.refundedMs = atMs
   if (state === 'refunding' && sale.state === 'refunded') facts.refundedMs = null
-  else if (state === 'refunding' || state === 'declined') facts.cause = causeOf(reason)
+  else if (state === 'refunding' || state === 'declined') facts.cause = causeOfFailure(reason)
   return facts
 }
 

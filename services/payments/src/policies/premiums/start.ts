@@ -2,13 +2,17 @@ import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { personKey } from '../../formats/same-person.ts'
 import { readNationalId } from '../../people/register/identity.ts'
+import type { Objection } from '../reasons.ts'
 import { keepRefusal } from '../refusals.ts'
 import { refuse, sellOffer } from '../sell-offer.ts'
 import { chooseOffer, findChoiceWarning, listSoldWith, type SoldOffer } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
 import type { Buyer, SalesRequest, Started } from './sales-request.ts'
 
-const TWICE = 'an earlier buyer of this request has the same ID, with other data'
+const TWICE: Objection = {
+  reason: 'bad-row',
+  problem: 'an earlier buyer of this request has the same ID, with other data',
+}
 
 /** @returns the buyers as the book spells them, and those who contradict an earlier one */
 function normalise(deps: SellerDeps, given: readonly Buyer[]): { buyers: Buyer[]; doubled: Set<Buyer> } {
@@ -38,17 +42,17 @@ export async function startSales(seller: SellerDeps, request: SalesRequest): Pro
   const deps = part && arriving ? { ...seller, offers: arriving.offersFor(part.index) } : seller
   const catalogue = await listSoldWith(deps, cover)
   const { buyers: all, doubled } = normalise(deps, request.buyers)
-  const choices = new Map<string, SoldOffer | string>()
+  const choices = new Map<string, SoldOffer | Objection>()
   for (const { place = '' } of all)
     if (!choices.has(place)) choices.set(place, await chooseOffer(deps, catalogue, cover, place, request.isByPlace))
   const choose = (buyer: Buyer) => (doubled.has(buyer) ? TWICE : choices.get(buyer.place ?? ''))
   const outcomes: Started[] = []
-  for (const [sold = '', group] of Map.groupBy(all.entries(), ([, buyer]) => choose(buyer))) {
+  for (const [sold = TWICE, group] of Map.groupBy(all.entries(), ([, buyer]) => choose(buyer))) {
     const buyers = group.map(([, buyer]) => buyer)
-    if (part && !isTrial && typeof sold !== 'string') arriving?.expect(sold.cover)
+    if (part && !isTrial && !('problem' in sold)) arriving?.expect(sold.cover)
     const started =
-      typeof sold === 'string'
-        ? buyers.map(() => refuse({ reason: sold === TWICE ? 'bad-row' : 'no-offer', problem: sold }))
+      'problem' in sold
+        ? buyers.map(() => refuse(sold))
         : await sellOffer(deps, { ...request, buyers }, sold, catalogue).catch((error): Started[] => {
             if ((cover && !isPoolId(cover)) || !sold.place || !(error instanceof NexusError)) throw error
             // One place holds up no other.
@@ -56,12 +60,16 @@ export async function startSales(seller: SellerDeps, request: SalesRequest): Pro
             return buyers.map(() => ({ kind, reason: 'not-bought', problem: error.message }))
           })
     const first = started.find(one => one.kind === 'started')
-    if (first?.kind === 'started' && !cover && typeof sold !== 'string' && sold.place) {
-      const warning = await findChoiceWarning(deps, catalogue, sold).catch(() => `this place gets "${sold.name}"`)
-      if (warning) first.warning = first.warning ? `${first.warning}; ${warning}` : warning
+    if (first?.kind === 'started' && !cover && !('problem' in sold) && sold.place) {
+      const found = await findChoiceWarning(deps, catalogue, sold).catch(() => ({
+        warning: `this place gets "${sold.name}"`,
+        remedy: undefined,
+      }))
+      if (found) first.warning = first.warning ? `${first.warning}; ${found.warning}` : found.warning
+      if (found?.remedy) first.remedies = [found.remedy]
     }
     for (const [n, [index]] of group.entries()) outcomes[index] = started[n] as Started // each has one
-    keepRefusals(deps, { ...request, buyers, cover: typeof sold === 'string' ? cover : sold.cover }, started)
+    keepRefusals(deps, { ...request, buyers, cover: 'problem' in sold ? cover : sold.cover }, started)
   }
   if (part?.isLast && !isTrial) arriving?.expect(undefined)
   return outcomes

@@ -37,8 +37,7 @@ export function startTexts(repeat: Frame['repeat'], deps: SellerDeps, complaints
   const texts = repeatSending('texts', () => sendQueued({ store, vault }, deliver, gateway.knowsCopies))
   repeatSending('replies', () => {
     const open = complaints.countOpen()
-    const advice = 'see Complaints on the desk, or nexus fiat sales --complaints'
-    setAlarm(deps, 'complaints-open', open > 0 ? `${open} without an answer: ${advice}` : null)
+    setAlarm(deps, 'complaints-open', open > 0 ? `${open} without an answer: see Complaints on the desk` : null)
     return sendAll(store, complaints.messages(), deliver, gateway.knowsCopies)
   })
 

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { nexusHome } from '@nexus/runtime/files/home'
@@ -48,10 +49,11 @@ export function findKey(store: Store, place: string, record: KeyRecord, chosen: 
     .map(({ purpose }) => `"${purpose}"`)
   const problem = files.length > 0 ? `${keyFile} is not its key` : `there is no key in ${keyFile}`
   const payouts = purposes.length > 0 ? ` (${purposes.join(', ')})` : ''
-  throw inputError(
+  throw refusal(
     files.length > 0 ? 'wrong-ledger-key' : 'no-ledger-key',
-    `the ledger in ${placeText(place)} is encrypted, and ${problem}. Get the key from a backup or a colleague (it was in ${record.keyFile}), and name its file in NEXUS_LEDGER_KEY_FILE. Do not import its payouts${payouts} into an empty ledger: that would pay people again. If the key is lost for good: nexus pay encrypt --lost-key FOLDER`,
+    `the ledger in ${placeText(place)} is encrypted, and ${problem}. Get the key from a backup or a colleague (it was in ${record.keyFile}), and name its file in NEXUS_LEDGER_KEY_FILE. Do not import its payouts${payouts} into an empty ledger: that would pay people again`,
     { keyFile },
+    [{ name: 'lostKey', value: true, when: 'the key is lost for good' }],
   )
 }
 

@@ -6,7 +6,8 @@
  */
 
 import { hash, randomUUID } from 'node:crypto'
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { NexusError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { personal } from '../encryption/personal.ts'
 import type { Bookmarks } from './bookmark.ts'
@@ -294,10 +295,11 @@ export function withJournal(inner: Store, options: JournalOptions): Store {
       if (foreign.size > 0) options.onDoubts?.(store)
       if (unreadable.size === 0) return bookmarked === place ? undefined : bookmark(place)
       if (options.onLost) return options.onLost(store, journal)
-      throw inputError(
+      throw refusal(
         'journal-missing',
-        `the journal in ${place} is missing, damaged or older than the ledger, so all open amounts are unknown and nothing leaves. Put the newest journal back, or name its place in NEXUS_LEDGER_JOURNAL. If it is lost: nexus pay reconcile --lost-journal`,
+        `the journal in ${place} is missing, damaged or older than the ledger, so all open amounts are unknown and nothing leaves. Put the newest journal back, or name its place in NEXUS_LEDGER_JOURNAL`,
         { place },
+        [{ name: 'lostJournal', value: true, when: 'it is lost' }],
       )
     },
     restart(open) {

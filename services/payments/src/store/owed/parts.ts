@@ -59,7 +59,7 @@ export function takeMovements(
   const received = payment ? countReceived(payment, heardOf(store, id)) : null
   if (received === amount) return null
   if (received === null) return `${id}: the results have amounts that do not add up to it. Ask the provider`
-  return `${id}: the person has ${moneyText(received, currency)} of ${moneyText(amount, currency)}, and ${moneyText(amount - received, currency)} are owed. Once the provider confirms that, import the list again with --rests`
+  return `${id}: the person has ${moneyText(received, currency)} of ${moneyText(amount, currency)}, and ${moneyText(amount - received, currency)} are owed. Once the provider confirms that, import the list again, and choose to pay the rests`
 }
 
 export interface PartPayment extends Pick<Payment, 'id' | 'import' | 'state'> {

@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { hashCode, readCode } from '../../formats/cash/codes.ts'
 import { moneyText } from '../../formats/currency.ts'
@@ -17,10 +18,9 @@ export function takeComplaint(store: Store, voucher: string, { by, at, reason }:
   const code = readCode(voucher)
   const [paymentId] = paymentIdsIn(voucher.toUpperCase())
   if (code === null && !paymentId)
-    throw inputError(
-      'bad-voucher',
-      'the code is mistyped: a voucher has 7 groups of 4 characters. Without it, give the Payment from `nexus pay cash show --out FILE`',
-    )
+    throw refusal('bad-voucher', 'the code is mistyped: a voucher has 7 groups of 4 characters', {}, [
+      { name: 'listVouchers', value: true, when: 'the household has no code' },
+    ])
   const found = store.get<Payment & { list: string; serial: number }>(
     'SELECT payments.*, list, serial FROM cash_vouchers JOIN payments ON id = payment WHERE hash = ? OR id = ?',
     code === null ? '' : hashCode(code),

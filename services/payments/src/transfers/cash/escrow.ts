@@ -3,7 +3,7 @@
 import { canonicalJson } from '@nexus/kit/canonical'
 import { markedCsvLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { voucherAccount } from '../../formats/cash/account.ts'
 import { documentId } from '../../formats/cash/documents.ts'
@@ -67,9 +67,11 @@ export function leaveUnpaidToEscrow(store: Store, number: number): string[] {
         if (served.has(personKey(payment.person))) continue
         const departure = { id: payment.id, owed: name(payment.person), attempt: `escrow ${payment.id}` }
         if (journal && !journal.adopt(departure) && openDoubts(store, journal, departure).length > 0)
-          throw inputError(
+          throw refusal(
             'behind-journal',
-            `another copy of this ledger may have paid the household of row ${payment.row} in another way. Import it with --retry and send it: it is then held, and two people record it as paid or unpaid`,
+            `another copy of this ledger may have paid the household of row ${payment.row} in another way. If it is sent again, it is held, and two people record it as paid or unpaid`,
+            {},
+            [{ name: 'retry', value: true }],
           )
         departures.push(departure)
         store.run('INSERT OR IGNORE INTO cash_left_to_escrow (payment) VALUES (?)', payment.id)
@@ -89,6 +91,6 @@ export function retriedWarnings(store: Store, number: number, accounts: readonly
       retries.has(payment.id) && !left.has(voucherAccount(id, list, index + 1)) ? [index + 1] : [],
     )
     if (serials.length === 0) return []
-    return `Left out, because this ledger retried them: ${list.cell}, voucher ${serials.join(', ')}. If an earlier file names them, they may be paid twice: compare with \`nexus fiat show --out FILE\``
+    return `Left out, because this ledger retried them: ${list.cell}, voucher ${serials.join(', ')}. If an earlier file names them, they may be paid twice: compare with the table of \`nexus fiat show\``
   })
 }

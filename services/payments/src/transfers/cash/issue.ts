@@ -2,6 +2,7 @@
 
 import { canonicalBytes, canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { parseConfig } from '@nexus/runtime/service/config'
 import { grouped, hashCode } from '../../formats/cash/codes.ts'
@@ -50,7 +51,9 @@ export function issueLists(store: Store, request: IssueRequest): Issued[] {
   const { number, by, at } = request
   return store.atomically(() => {
     if (!paysCash(importOf(store, number).layout))
-      throw inputError('not-cash', `import ${number} is for another provider: import with --provider cash`, { number })
+      throw refusal('not-cash', `import ${number} is for another provider`, { number }, [
+        { name: 'template', value: 'cash' },
+      ])
     let codes: ReturnType<typeof officeCodes> | undefined
     const { payments, isRepeated } = markSent(store, number, at, ({ id, bank }) => {
       const cell = findCell(store, bank)

@@ -38,7 +38,7 @@ export function takeReport(store: Store, report: CashDocument, at: string): Take
     if (!issued)
       throw inputError(
         'unknown-list',
-        `this ledger has no list ${shortId(report.list)}. If it was restored, pay nobody until you have issued that list again and repeated any \`escrow --unpaid\`: see docs/how-to/cash.md`,
+        `this ledger has no list ${shortId(report.list)}. If it was restored, pay nobody until you have issued that list again and have left its unpaid vouchers to the escrow again, if you had: see docs/how-to/cash.md`,
       )
     const { cell, phone } = issued.list
     if (report.key !== phone)

@@ -60,7 +60,7 @@ export function describeList(store: Store, issued: Issued, at: string) {
   problems.push(...duplicateWarnings(store, issued))
   for (const { payment, state } of leftInVain(store, id))
     problems.push(
-      `${payment} is ${state} after all, and was left to the escrow: write a new file with --unpaid, and stop its new order if you can, or the household may be paid twice`,
+      `${payment} is ${state} after all, and was left to the escrow: write a new file of the unpaid vouchers, and stop its new order if you can, or the household may be paid twice`,
     )
   const recorded = payments.filter((_, index) => outcomes[index]?.kind === 'paid')
   const retries = retryImports(store, id)

@@ -46,7 +46,7 @@ export function requireFit(number: number, template: Template, connection: Kinds
   if (providerKind(template) === connectionKind(connection)) return
   throw inputError(
     'wrong-connection',
-    `import ${number} is for "${template.title}", and this connection is for another kind of provider: check --connection`,
+    `import ${number} is for "${template.title}", and this connection is for another kind of provider: choose another connection`,
     { number },
   )
 }

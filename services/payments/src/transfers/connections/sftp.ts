@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import path from 'node:path'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
+import { tooEarly } from '@nexus/kit/refusal'
 import type Client from 'ssh2-sftp-client'
 import { z } from 'zod'
 import { type AnswerFile, type Counterpart, fileIdOf, type Skipped } from '../../formats/counterpart.ts'
@@ -172,10 +173,11 @@ export function sftpFolders(
         if (await work(`the upload of ${name}`, client => hand(client, name, bytes))) return null
         doubtedAt.set(id, Date.now())
       }
-      throw tryAgainError(
+      throw tooEarly(
         'upload-unknown',
-        `the upload was interrupted, and the file is gone from the server: ask the bank whether it took ${id}${path.extname(name).toLowerCase()}. Then repeat the command with --arrived ${id}, or with --lost ${id} to send it again`,
+        `the upload was interrupted, and the file is gone from the server: ask the bank whether it took ${id}${path.extname(name).toLowerCase()}`,
         { id },
+        [{ name: 'decideUpload', value: id, when: 'it has answered' }],
       )
     },
     async *answers(known) {

@@ -37,6 +37,8 @@ export interface BankResults {
   known: number
   /** Entries of the account that are no payments of this ledger. */
   others: number
+  /** Set if the file has two transfers of one payment. */
+  hasDoublePayment?: true
   /** Problems that somebody must look at. Only the bank's close match names a person. */
   problems: string[]
   /** The list has only the first 100. */

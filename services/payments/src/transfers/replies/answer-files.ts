@@ -5,7 +5,6 @@ import { paymentIdsIn } from '../../store/history.ts'
 import type { Payment } from '../../store/ledger.ts'
 import { applyBankFile, type BankResults } from '../iso20022/results.ts'
 import { isDecisions, takeDecisions } from './decisions.ts'
-import { namesRepeatedPayment } from './paid-twice.ts'
 import { applyResults } from './results.ts'
 
 /** A file of a bank or provider, or of decisions. Only one is in memory at a time. */
@@ -59,7 +58,7 @@ function naming<T>({ name }: Answers, work: () => T): T {
   try {
     return work()
   } catch (error) {
-    throw error instanceof Refusal ? new Refusal(error.code, error.message, { ...error.details, file: name }) : error
+    throw error instanceof Refusal ? error.within('', { file: name }) : error
   }
 }
 
@@ -91,8 +90,9 @@ function readResults(store: Store, bytes: Uint8Array, encoding: string | undefin
     ),
     ...foreign.map(row => `row ${row}: this ledger sent nothing with this reference`),
   ]
+  const paidTwice = new Set(applied.flatMap(one => one.paidTwice ?? []))
   // The list is cut, and these must stay.
-  problems.sort((a, b) => Number(namesRepeatedPayment(b)) - Number(namesRepeatedPayment(a)))
+  problems.sort((a, b) => Number(paidTwice.has(b)) - Number(paidTwice.has(a)))
   const changed = named.filter(before => {
     const now = find(before.id)
     return now?.state !== before.state || now.answer !== before.answer
@@ -103,6 +103,7 @@ function readResults(store: Store, bytes: Uint8Array, encoding: string | undefin
     others: 0,
     problems: problems.slice(0, MAX_PROBLEMS),
     problemCount: problems.length,
+    ...(paidTwice.size > 0 && { hasDoublePayment: true }),
     imports,
   }
 }

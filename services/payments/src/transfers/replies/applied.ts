@@ -7,4 +7,6 @@ export interface Applied {
   contradictions: number[]
   /** Payments that were refused, and are paid now. */
   problems: string[]
+  /** Those of the problems that name a payment with two transfers, which the ledger's states do not show. */
+  paidTwice?: string[]
 }

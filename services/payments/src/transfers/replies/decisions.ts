@@ -95,7 +95,7 @@ export function decide(
     if (isHeldByCell(store, payment.id))
       return 'its cell can still pay this voucher: have it handed back, or close the cell first'
     if (overrulesProof(store, payment.id, source))
-      return `its cell has reported this voucher as paid. If the household still disputes that, first run: nexus pay cash complain ${payment.id} --reason TEXT`
+      return `its cell has reported this voucher as paid. If the household still disputes that, first record its reason: nexus pay cash complain ${payment.id}`
   }
   const said = result === 'paid' ? 'found paid' : 'found unpaid'
   const change = hear(store, payment.id, { said, source, reason: reasonOf(`${reason} (${by}, ${approvedBy})`) })

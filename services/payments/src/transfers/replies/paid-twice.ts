@@ -8,10 +8,6 @@ const ASK = 'Ask the provider'
 /** Not a filler such as `-`, `0` or `N/A`. Among the rows of one payment, a short one will do. */
 const hasReceipt = (text: string): boolean => /[1-9]/.test(text)
 
-/** Whether a problem is one of this module's, which the ledger's states do not show. */
-export const namesRepeatedPayment = (problem: string): boolean =>
-  /: (perhaps )?paid (twice|\d+ times): row/.test(problem)
-
 /**
  * Names the payments that a file has twice, and keeps the fees of both. Rows with one receipt are one transfer.
  * @param repeated the payment of each row that says "paid", where it has several

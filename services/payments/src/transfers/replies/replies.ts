@@ -48,6 +48,8 @@ export interface ReplyRequest {
 export interface ReplyQuestion {
   about: 'columns' | 'words' | 'day'
   message: string
+  /** The columns are known, but not the order of day and month. */
+  isAboutDates?: true
   columns: ColumnSample[]
   /** What was chosen so far, with suggestions. */
   choice: Partial<ReplyChoice>
@@ -172,7 +174,8 @@ function plan(
     choice.dates = dateOrder(eachRow, given.dates ?? choice.dates)
   } catch (error) {
     if (!(error instanceof Refusal) || error.code !== 'ambiguous-date') throw error
-    return ask('columns', `${error.message.split(';')[0]}: say whether dates begin with the day or the month`)
+    const message = `${error.details['problem']}: say whether dates begin with the day or the month`
+    return { ...ask('columns', message), isAboutDates: true }
   }
   return {
     choice,
@@ -246,6 +249,6 @@ function take(store: Store, number: number, bytes: Uint8Array, { choice, eachRow
   ]
   throw new Refusal(
     'no-match',
-    `no row is clearly about import ${number} by ${compared}${why.length > 0 ? ` (${why.join('; ')})` : ''}: ${ambiguous.length > 0 ? 'ask the provider, and let two people decide: see decisions.csv in the manual' : 'look whether these are the results of another import'}`,
+    `no row is clearly about import ${number} by ${compared}${why.length > 0 ? ` (${why.join('; ')})` : ''}: ${ambiguous.length > 0 ? 'ask the provider, and let two people decide: open the payment on the desk, or see decisions.csv in the manual' : 'look whether these are the results of another import'}`,
   )
 }

@@ -27,11 +27,11 @@ export function applyResults(
 ): Applied {
   const reported = applyOwnReport(store, number, toUtf8(bytes, encoding), reasonOf)
   if (reported) return reported
-  const { unmatched, unanswered, contradictions, problems } = takeResults(store, number, bytes, {
+  const { unmatched, unanswered, contradictions, problems, paidTwice } = takeResults(store, number, bytes, {
     text: tableText(bytes, encoding),
     reasonOf,
   })
-  return { unmatched, unanswered, contradictions, problems }
+  return { unmatched, unanswered, contradictions, problems, ...(paidTwice && { paidTwice }) }
 }
 
 const listNeeded = ({

@@ -94,7 +94,8 @@ export function takeReply(store: Store, given: Reply): Taken {
     if (CAUTION[(chosen.get(id) ?? 0) % CAUTION.length] === 'returned') doubts.delete(id)
     else chosen.set(id, line * CAUTION.length + CAUTION.indexOf('unknown'))
   for (const [line, id] of repeated) if (doubts.has(id)) repeated.delete(line)
-  for (const problem of takeRepeated(store, reply, repeated)) note(problem)
+  const paidTwice = takeRepeated(store, reply, repeated)
+  for (const problem of paidTwice) note(problem)
 
   const paymentAt: string[] = []
   for (const [id, packed] of chosen) paymentAt[lineIn(packed)] = id
@@ -116,7 +117,7 @@ export function takeReply(store: Store, given: Reply): Taken {
     if (doubts.has(id) || (doubt !== null && change.state === 'unknown'))
       note(`row ${row.line}: ${doubt}. Ask the provider`)
     const twice = status === 'paid' && !change.hasMoved ? otherReceipt(store, id, row) : null
-    if (twice !== null) note(twice)
+    if (twice !== null && note(twice)) paidTwice.push(twice)
     if (status === 'refused' && change.state === 'paid') contradictions.push(row.line)
     else if (change.problem !== null) note(change.problem)
     if (row.status === REVERSAL) note(`row ${row.line}: ${id} was reversed, and is owed again`)
@@ -162,6 +163,7 @@ export function takeReply(store: Store, given: Reply): Taken {
     unanswered,
     contradictions,
     problems,
+    ...(paidTwice.length > 0 && { paidTwice }),
     unknownWords: [...unknownWords],
   }
 }

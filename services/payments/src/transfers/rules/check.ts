@@ -1,3 +1,4 @@
+import { Refusal } from '@nexus/kit/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Finding, MAX_FINDING_ROWS } from '../../formats/finding.ts'
 import { findBatch } from '../../store/batches.ts'
@@ -28,13 +29,13 @@ export function checkRules(
   const rules = splitRules(text, file).map(rule => compileRule(environment, rule, file))
   const findings = new Map(rules.map((rule): [CompiledRule, Finding[]] => [rule, []]))
   const judge = (rule: CompiledRule, facts: Record<string, unknown>, row: number | null) => {
-    let problem: string | null = null
+    let failure: Failure = { problem: null }
     try {
       if (rule.evaluate(facts) === true) return
     } catch (error) {
-      problem = errorText(error)
+      failure = { problem: errorText(error), ...(error instanceof Refusal && { remedies: error.remedies }) }
     }
-    record(findings.get(rule) ?? [], rule.sentence, problem, row)
+    record(findings.get(rule) ?? [], rule.sentence, failure, row)
   }
 
   const partOf = (units: bigint): Part => ({ units, currency, day: today })
@@ -68,10 +69,13 @@ export function checkRules(
   return { findings: [...findings.values()].flat(), rates: rates.used() }
 }
 
-function record(findings: Finding[], text: string, problem: string | null, row: number | null): void {
+type Failure = Pick<Finding, 'problem' | 'remedies'>
+
+function record(findings: Finding[], text: string, failure: Failure, row: number | null): void {
+  const { problem } = failure
   const isFull = problem !== null && findings.length >= MAX_PROBLEMS
   const known = findings.find(one => one.problem === problem) ?? (isFull && findings.findLast(one => one.problem))
-  const finding = known || { check: 'rule', text, problem, count: 0, rows: [] }
+  const finding = known || { check: 'rule', text, ...failure, count: 0, rows: [] }
   if (!known) findings.push(finding)
   if (row === null) return
   finding.count++

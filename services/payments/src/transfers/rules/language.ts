@@ -1,4 +1,5 @@
 import { Environment } from '@marcbachmann/cel-js'
+import { refusal } from '@nexus/kit/refusal'
 import { addDays } from '../../formats/day.ts'
 import { isBank, type Template } from '../../formats/template.ts'
 import { Money, readMoney } from './money.ts'
@@ -53,8 +54,11 @@ export class Provider {
     const template = this.#template
     const country = template.providerCountry ?? (isBank(template) ? template.debtor.bic.slice(4, 6) : undefined)
     if (country !== undefined) return country
-    throw new Error(
-      'the template does not say where the provider is. Add "providerCountry" to it, or import again with --provider-country',
+    throw refusal(
+      'no-provider-country',
+      'the template does not say where the provider is. Add "providerCountry" to it',
+      {},
+      [{ name: 'providerCountry', value: true, isAlternative: true }],
     )
   }
 }

@@ -1,3 +1,4 @@
+import { refusal } from '@nexus/kit/refusal'
 import { currencyDecimals, parseMoney } from '../../formats/currency.ts'
 import { add, compare, whole } from '../../formats/fraction.ts'
 import type { Converter } from '../../store/rates.ts'
@@ -36,9 +37,9 @@ export function compareMoney(a: Money, b: Money, rates: Converter, today: string
   const convert = ({ units, currency, day }: Part) => {
     const value = rates.convert(units, currency, to, day ?? today)
     if (value) return value
-    throw new Error(
-      `no exchange rate between ${to} and ${currency} for ${day ?? today}. State it: nexus pay rate "1 ${to} = … ${currency}" --day ${day ?? today} --source NAME`,
-    )
+    throw refusal('no-rate', `no exchange rate between ${to} and ${currency} for ${day ?? today}`, {}, [
+      { name: 'stateRate', value: { base: to, quote: currency, day: day ?? today } },
+    ])
   }
   const sum = (money: Money) => money.parts.map(convert).reduce(add, whole(0n))
   return compare(sum(a), sum(b))

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import type { Advice } from '@nexus/kit/remedies'
 import type { Row, Store } from '@nexus/runtime/database/sqlite'
 import { carryHits, findEarlierHits } from '../../people/sanctions/earlier-hits.ts'
 import { keepCheck, lastCheck, unclearedHits } from '../../people/sanctions/records.ts'
@@ -82,7 +83,9 @@ export async function screenImport(
   if (!file) {
     carryHits(store, number)
     if (listHits(store, number).length > 0) return countScreened(store, number)
-    throw inputError('no-screening', `import ${number} names no service for sanctions: add --service FILE`, { number })
+    throw inputError('no-screening', `import ${number} names no service for sanctions: name the file of one`, {
+      number,
+    })
   }
   if (sentAt !== null) return countScreened(store, number)
   if (layout.screening === undefined) {
@@ -159,12 +162,18 @@ function moveOut(store: Store, number: number, payments: readonly Payment[]): nu
 }
 
 /** Who stays behind, and what to do about it. */
-export function heldTexts(number: number, { refused, waiting, unclear, heldIn, problems }: Cleared): string[] {
+export function heldTexts(number: number, { refused, waiting, unclear, heldIn, problems }: Cleared): Advice[] {
   const people = (n: number) => `${n.toLocaleString('en')} ${n === 1 ? 'person' : 'people'}`
   const held = heldIn ?? number
   return [
-    refused > 0 && `${people(refused)} on a list of sanctions: not paid. \`nexus pay screen ${number}\` names them`,
-    waiting > 0 && `${people(waiting)} held back by the sanctions check: decide with \`nexus pay screen ${held}\``,
+    refused > 0 && {
+      reason: `${people(refused)} on a list of sanctions: not paid`,
+      remedies: [{ name: 'showHits', value: number, when: 'you need their names' } as const],
+    },
+    waiting > 0 && {
+      reason: `${people(waiting)} held back by the sanctions check`,
+      remedies: [{ name: 'decideHits', value: held } as const],
+    },
     unclear > 0 && `${people(unclear)} held back without a clear answer of the sanctions check: ${problems.join('; ')}`,
     heldIn !== null &&
       heldIn !== number &&

@@ -83,7 +83,11 @@ export function decidePayee(vault: Vault, person: string, said: Decision, ledger
       return matches ? { payee, matches, enrolledBy: entry.by } : []
     })
     if (hits.length === 0)
-      throw inputError('no-hit', 'there is no hit for this ID: run `nexus fiat screen --service FILE` first', {})
+      throw inputError(
+        'no-hit',
+        'there is no hit for this ID: first check the people with a service, by `nexus fiat screen`',
+        {},
+      )
     store.atomically(() => {
       for (const { payee, matches, enrolledBy } of hits) {
         requireSound(said, enrolledBy)
