@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Template } from '@nexus/payments/formats/template'
+import { release } from '@nexus/payments/people/lists/people-table'
 import { hasLedger, openLedger } from '@nexus/payments/store/ledger'
 import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
 import type { Store } from '@nexus/runtime/database/sqlite'
@@ -50,3 +51,9 @@ export const readListTemplate = ({
   country?: string
   currency?: string
 }): Template => chooseTemplate(template, { ...(country && { country }), ...(currency && { currency }) })
+
+/** Returns the parameters of a list as its reader takes them. */
+export const toListChoices = <Parameters extends { releasedRows?: readonly number[] }>(parameters: Parameters) => ({
+  ...parameters,
+  corrections: parameters.releasedRows?.map(release),
+})

@@ -2,14 +2,13 @@ import { printWarning } from '@nexus/kit/tables/list'
 import { findingAdvice } from '@nexus/payments/formats/finding'
 import { overviewOf } from '@nexus/payments/payouts/review/listing'
 import { reviewImport, reviewWarnings } from '@nexus/payments/payouts/review/review'
-import { release } from '@nexus/payments/people/lists/people-table'
 import { type Balance, balances } from '@nexus/payments/store/owed/balances'
 import { stateRate } from '@nexus/payments/store/rates'
 import { approveImport, rejectImport } from '@nexus/payments/transfers/approval'
 import { readConnection } from '@nexus/payments/transfers/connections/connection'
 import { importList } from '@nexus/payments/transfers/import-list'
 import { syncPayments } from '@nexus/payments/transfers/sync'
-import { type LedgerParameters, readListTemplate, requireName, withLedger } from './ledger.ts'
+import { type LedgerParameters, readListTemplate, requireName, toListChoices, withLedger } from './ledger.ts'
 import { paymentText, type RowProblem, toRowProblem } from './remedies.ts'
 
 export type { Balance, RowProblem }
@@ -40,12 +39,6 @@ export interface ListParameters {
   confirmed?: readonly string[]
   by: string
 }
-
-/** Returns the parameters of a list as its reader takes them. */
-export const toListChoices = <Parameters extends ListParameters>(parameters: Parameters) => ({
-  ...parameters,
-  corrections: parameters.releasedRows?.map(release),
-})
 
 /**
  * Makes a list's amounts owed. Importing it again adds only what has changed.

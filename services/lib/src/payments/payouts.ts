@@ -27,8 +27,8 @@ import { withFullScan } from '../actions/event-indexes.ts'
 import { connect, type NetworkParameters } from '../connect.ts'
 import { throwForSdk } from '../remedies.ts'
 import { connectSender, type WriteParameters } from '../write.ts'
-import { type LedgerParameters, readListTemplate, requireName, withLedger } from './ledger.ts'
-import { type ListParameters, toListChoices } from './lists.ts'
+import { type LedgerParameters, readListTemplate, requireName, toListChoices, withLedger } from './ledger.ts'
+import type { ListParameters } from './lists.ts'
 import { PAYMENT_OFFERS, type RowProblem, toRowProblem } from './remedies.ts'
 
 export interface VaultParameters extends NetworkParameters {

@@ -233,8 +233,11 @@ describe('selling on the desk', () => {
     }
     expect(await sellByCommand(rows)).to.include('keep what the officer made of them: 3-6')
     expect(office.pools.covers()).to.deep.equal([1000, 2000, 3000, 4000])
-    await sellByCommand(rows.map(row => row.replace('East,5000', 'East,6000')))
-    expect(office.pools.covers(), 'a changed row counts as it is').to.deep.equal([1000, 2000, 4000, 6000])
+    const changed = rows.map(row => row.replace('East,5000', 'East,6000'))
+    expect(await sellByCommand(changed)).to.match(/row 4: an officer corrected this person's amount.*--release-row 4/)
+    expect(office.pools.covers(), 'a changed row is held').to.deep.equal([1000, 2000, 3000, 4000])
+    await sellByCommand(changed, ' --release-row 4')
+    expect(office.pools.covers(), 'a released row counts as it is').to.deep.equal([1000, 2000, 4000, 6000])
 
     const remarked = [`${HEADER},Comments`, '6,Fay Were,0712000650,East,2500,moves in June']
     await sellByCommand(remarked, ' --release-row 2')
