@@ -8,6 +8,7 @@ import { decideUpload, sftpFolders, sftpSchema } from '@nexus/payments/transfers
 import { approve } from '@nexus/payments/transfers/send'
 import { type SyncOptions, syncPayments } from '@nexus/payments/transfers/sync'
 import { expect } from 'chai'
+import { commandText } from '../../support/command-words.ts'
 import { serveSftp } from '../../support/sandbox/sftp-server.ts'
 import { sshdSkipReason, startSshd } from '../../support/sshd.ts'
 import { iban, importForBank } from './iso20022/bank-world.ts'
@@ -98,7 +99,7 @@ describe("INV-PAY-50: files for a bank through OpenSSH's SFTP server (long)", ()
     clearAway()
     store.run("UPDATE connection_notes SET note = 'renaming'") // as if the refusal had never reached us
     const { sent, problems } = await sync()
-    const [, id = ''] = /--lost (\S+)/.exec(problems.join()) ?? []
+    const [, id = ''] = /--lost (\S+)/.exec(problems.map(commandText).join()) ?? []
     expect([sent, atBank()]).to.deep.equal([[], []])
     expect((await sync({ id, fate: 'lost' })).sent).to.have.length(1)
     expect(atBank()).to.deep.equal([`${id}.xml`])

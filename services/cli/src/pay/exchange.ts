@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { ExitCode, inputError } from '@nexus/kit/errors'
+import { problemAdvice } from '@nexus/kit/remedies'
 import { describeHeldPayments } from '@nexus/payments/formats/counterpart'
 import { moneyText } from '@nexus/payments/formats/currency'
 import { CLOSED_FILE, ledgerHistory } from '@nexus/payments/store/history'
@@ -9,6 +10,7 @@ import { openLink, readConnection } from '@nexus/payments/transfers/connections/
 import { decideUpload, type UploadFate } from '@nexus/payments/transfers/connections/sftp'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import type { uploadOptions } from './fields.ts'
 import { openFolderLedger } from './folder-ledger.ts'
 import { count, type LedgerOptions, lines } from './shared.ts'
@@ -37,9 +39,10 @@ export async function exchangeFiles(
     return link.exchange().finally(() => link.close())
   }
   const done = await exchange().finally(() => store?.close())
-  const { sent, received, refused, unclear, waiting, balance } = done
+  const { sent, received, refused, waiting, balance } = done
+  const unclear = done.unclear.map(one => ({ file: one.file, problem: commandText(problemAdvice(one)) }))
   const left = balance && moneyText(balance.units, balance.currency)
-  emit(options.json === true, { folder, ...done, balance: left }, () =>
+  emit(options.json === true, { folder, ...done, unclear, balance: left }, () =>
     lines(
       `${count(sent.length, 'file')} sent, ${count(received.length, 'new answer')} in ${path.join(folder, 'out')}`,
       left !== null && `Balance: ${left}`,

@@ -16,6 +16,7 @@ import { expect } from 'chai'
 import { NO_HISTORY } from '../../../../services/payments/src/store/history.ts'
 import { memoryNotes } from '../../../../services/payments/src/store/notes.ts'
 import { syncPayments } from '../../../../services/payments/src/transfers/sync.ts'
+import { commandText } from '../../../support/command-words.ts'
 import { at } from '../iso20022/bank-world.ts'
 import { type Listed, openStellarBridge, paymentId, type StellarWorld, startStellarWorld } from './stellar-world.ts'
 import { bankFolder, NOW, word } from './world.ts'
@@ -289,7 +290,7 @@ describe('files for a Stellar Disbursement Platform', () => {
     approve(ledger, 1, 'manager', at)
     let problems: string[] = []
     for (let n = 0; n < 6; n++)
-      problems = (await syncPayments(ledger, { connection: connection(), number: 1 })).problems
+      problems = (await syncPayments(ledger, { connection: connection(), number: 1 })).problems.map(commandText)
     expect(send(ledger, 1, at).files[0]?.text).to.contain('+254712345620,B2,1.01,1990-12,')
     expect(world.started()).to.deep.equal([0, 1])
     expect(countStates(ledger, 1)).to.include({ paid: 2 })

@@ -3,6 +3,8 @@ import { mkdir, rename } from 'node:fs/promises'
 import path from 'node:path'
 import { syncFolder, writeFileDurably } from '@nexus/kit/durable'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/refusal'
+import type { Remedy } from '@nexus/kit/remedies'
 import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import { milliseconds, readConfig, resolveFrom, resolveTls, tlsSchema, url } from '@nexus/runtime/service/config'
@@ -96,7 +98,7 @@ export interface Exchanged {
   /** Files that the bank does not take, and why. They stay in `in/`. */
   refused: { file: string; problem: string }[]
   /** Files about which the bank gave no clear answer. They stay in `in/`, and the bank is asked again next time. */
-  unclear: { file: string; problem: string }[]
+  unclear: { file: string; problem: string; remedies?: readonly Remedy[] }[]
   /** Answers that were left at the bank, if there are any. */
   skipped?: Skipped[]
   /** Files with payments that were refused or decided, if there are any. They never leave again, and are moved out of `in/`. */
@@ -182,7 +184,7 @@ export function openLink(
     } catch (error) {
       if (!(error instanceof NexusError)) throw error
       await counterpart.balance() // fails too if the bank cannot be reached at all
-      return { unclear: error.message }
+      return { unclear: { problem: error.message, ...(error instanceof Refusal && { remedies: error.remedies }) } }
     }
   }
   /** When each answer was fetched. Some providers write a report anew under its old name, so the newer ones are fetched again. */
@@ -210,7 +212,7 @@ export function openLink(
         }
         const { refused = null, unclear } = await give(name)
         if (unclear !== undefined) {
-          done.unclear.push({ file: name, problem: unclear })
+          done.unclear.push({ file: name, ...unclear })
           continue
         }
         if (refused !== null) {
