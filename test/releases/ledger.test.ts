@@ -34,6 +34,21 @@ describe("the ninth release's ledger, with corrections and an ignored column", f
     }
   })
 
+  it('holds a changed row whose correction it has stored, until the list has the corrected value', async () => {
+    const { read, folder, run } = ledger()
+    const original = read('may.csv')
+    async function importWith(cells: string): Promise<string[]> {
+      writeFileSync(path.join(folder, 'may.csv'), original.replace('Household 2,71234505,', cells))
+      const { problems } = await run(`${IMPORTS.may} --dry-run`)
+      return problems.flatMap(({ problem }: { problem: string }) =>
+        /an officer corrected/.test(problem) ? problem : [],
+      )
+    }
+    expect(await importWith('Household 2,71234505,')).to.deep.equal([])
+    expect(`${await importWith('Household 2,0712 345 099,')}`).to.match(/this person's phone.*--release-row \d+$/)
+    expect(await importWith('Household 2,0712 345 052,')).to.deep.equal([])
+  })
+
   it('lets the released member count', async () => {
     expect(await ledger().run(IMPORTS.members)).to.include({ people: 3 })
   })
