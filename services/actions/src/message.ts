@@ -1,2 +1,0 @@
-export * from '@nexus/kit/message'
-export * from '@nexus/kit/refusal'
