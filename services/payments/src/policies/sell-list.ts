@@ -58,7 +58,7 @@ export function readSaleList(
     place: optional(one.place),
     sumAmount: one.amount,
   }))
-  const refused = list.read.problems.map(found => {
+  const refused = list.read.problems.map((found): Numbered<RefusedRow> => {
     const { person, phone, name, nationalId, place, status } = cells.get(found.row) ?? {}
     return {
       row: found.row,

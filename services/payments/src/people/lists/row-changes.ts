@@ -91,7 +91,8 @@ export function findUnmatched(table: Table, kept: readonly RowChange[]): Map<str
   const present = new Set(takeFingerprints(table).values())
   for (const { fingerprint, person = '', cells } of corrected) {
     if (present.has(fingerprint)) continue
-    const own = unmatched.getOrInsert(person, new Map())
+    const own = unmatched.get(person) ?? new Map<Column, string>()
+    unmatched.set(person, own)
     for (const { column, value } of cells) if (column !== 'status') own.set(column, value)
   }
   return unmatched
