@@ -19,6 +19,7 @@ import {
 } from '@nexus/runtime/service/config'
 import { replicaSchema } from '@nexus/runtime/service/replica'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { z } from 'zod'
 import type { AddedPack } from '../marketplace/added.ts'
 import { networkSchema, resolveNetwork } from '../network/settings.ts'
@@ -114,7 +115,7 @@ export interface Job {
   /** For a period of a repeating feed: when its value is expected, and why no quorum signs it. */
   repeats?: { dueAt: number; isFirst?: boolean; isSold?: boolean; objection?: string | undefined }
   /** For a cumulative reading before the closing one: the cover's period and step. */
-  season?: Window & { interimSeconds: number }
+  season?: Window & { interimSeconds: number } & Pick<SoldWindow, 'accepts'>
 }
 
 export type ObservatoryConfig = Omit<z.infer<typeof observatorySchema>, 'sources' | 'jobs'> & {

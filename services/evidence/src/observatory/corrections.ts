@@ -50,7 +50,7 @@ const DAILY_PAUSES = 6
 
 /** Compares anchored evidence with its source until it is final, once every `sourceRetryMs`. A wrong value would be paid, so people must know. */
 export function watchCorrections(deps: WorkDeps): (jobs: readonly Job[]) => Promise<Correction[]> {
-  const { state, registry, clock, config, produce } = deps
+  const { state, registry, clock, config, recheck = deps.produce } = deps
   const pauseMs = Math.max(MIN_PAUSE_MS, config.sourceRetryMs)
   let checks = new Map<Hex, Check>()
 
@@ -70,7 +70,7 @@ export function watchCorrections(deps: WorkDeps): (jobs: readonly Job[]) => Prom
     for (const { job, anchor, check } of due.slice(0, MAX_CHECKS_A_PASS)) {
       const { aepId, sequence, value } = anchor
       check.nextAtMs = clock.nowMs() + pauseMs * (deps.isDaily?.(job) ? DAILY_PAUSES : 1)
-      const produced = await produce(job, sequence, null).catch((error: unknown) => {
+      const produced = await recheck(job, sequence, null).catch((error: unknown) => {
         if (error instanceof NexusError) return undefined // a source that fails says nothing about the value
         throw error
       })

@@ -6,12 +6,13 @@ import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { byImportance } from '@nexus/runtime/unpaid/late-evidence'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { DEFAULT_MAX_PACKS_PER_DAY } from '../scope/config.ts'
+import type { AnswerStore } from '../scope/cumulative/answer-store.ts'
 import { type Member, pollOperators } from '../scope/quorum.ts'
 import { budgetRemedy, feedObjections, isListed, objectionText } from '../scope/rules.ts'
 import type { Scope } from '../scope/scope.ts'
 import { windowsUntil } from '../scope/windows.ts'
 import type { Job } from './config.ts'
-import { findDelaysSeconds, listInterimJobs } from './interim.ts'
+import { listInterimDelays, listInterimJobs } from './interim.ts'
 
 /** A sold cover that is not measured, or one window of it. */
 export interface Skipped {
@@ -38,6 +39,8 @@ export interface DeriveInput {
   now: number
   /** The windows inside a cover's period that have evidence. */
   listAnchored?(cover: SoldWindow): readonly Window[]
+  /** The observatory's first answers for a cover's cumulative readings. */
+  listAnswers?: AnswerStore['list'] | undefined
   /** Whether a window of an unlisted cover may be measured, with this limit for 24 hours. Called for the largest sum insured first. */
   admit(job: Job, maxPerDay: number): boolean
 }
@@ -96,9 +99,13 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
     const isFree = agreeing.filter(({ scope }) => isListed(scope, cover)).length >= quorum
     const maxPerDay = maxPerDayOf(agreeing, quorum)
     if (cover.interimSeconds !== undefined) {
-      const delays = findDelaysSeconds(input.catalogue, feed)
-      for (const job of listInterimJobs(name, feed, cover, now, input.listAnchored?.(cover) ?? [], delays))
-        interim.push({ job, isFree, maxPerDay })
+      const season = {
+        now,
+        anchored: input.listAnchored?.(cover) ?? [],
+        answers: input.listAnswers?.(cover) ?? [],
+        delaysSeconds: listInterimDelays(input.catalogue, feed),
+      }
+      for (const job of listInterimJobs(name, feed, cover, season)) interim.push({ job, isFree, maxPerDay })
     }
     let waiting: Window | undefined
     for (const window of schedule ? windowsUntil(schedule, cover, now) : [{ from, to }]) {

@@ -9,6 +9,7 @@ import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { SuspensionCheck } from '../recall/suspension.ts'
+import type { AnswerStore } from '../scope/cumulative/answer-store.ts'
 import { objectionText } from '../scope/rules.ts'
 import type { Scope } from '../scope/scope.ts'
 import type { Job } from './config.ts'
@@ -29,6 +30,7 @@ export interface FollowCoversDeps {
   own: Scope
   catalogue: Catalogue
   checkSuspension: SuspensionCheck
+  listAnswers?: AnswerStore['list']
 }
 
 /** Finds the jobs that the sold covers need now. @throws NexusError `covers-unknown`, retryable */
@@ -54,6 +56,7 @@ export async function followCovers(deps: FollowCoversDeps): Promise<ReturnType<t
     quorum,
     now: head.timestamp,
     listAnchored: ({ feedId, from, to }) => registry.anchorsWithin?.(feedId, from, to) ?? [],
+    listAnswers: deps.listAnswers,
     admit: (job, max) => admit(deps, job, max),
   })
   // A cover is not called skipped for what operators have had no time to say.

@@ -8,7 +8,10 @@ import type { Claims } from '../aep/documents.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { findSeasonEnd, paysMore } from '../packs/expression.ts'
 import { listDelaysSeconds } from '../packs/source-delay.ts'
-import { isInterimWindow } from '../scope/windows.ts'
+import type { FirstAnswer } from '../scope/cumulative/answer-store.ts'
+import { answerDueSeconds, holdsFirstAnswers, waitsUntil } from '../scope/cumulative/first-answers.ts'
+import { findLaterReading } from '../scope/cumulative/order.ts'
+import { findLatestInterim, isInterimWindow } from '../scope/windows.ts'
 import type { Job } from './config.ts'
 import type { WorkDeps } from './outcome.ts'
 
@@ -22,26 +25,48 @@ export function findDelaysSeconds(catalogue: Catalogue, feed: FeedSpec): number[
   }
 }
 
+/** How late the data of a feed can be, in seconds after a window. */
+export function listInterimDelays(catalogue: Catalogue, feed: FeedSpec): number[] {
+  const delays = findDelaysSeconds(catalogue, feed)
+  return holdsFirstAnswers(feed) ? [...delays, answerDueSeconds(catalogue, feed)] : delays
+}
+
+/** Returns the answer that pays most, and the latest of equal ones: operators who differ on one window may agree on the next. */
+const findHighest = (feed: FeedSpec, answers: readonly FirstAnswer[]): FirstAnswer | undefined =>
+  answers.reduce<FirstAnswer | undefined>(
+    (best, answer) => (best && paysMore(feed, best.value, [answer.value]) ? best : answer),
+    undefined,
+  )
+
+export interface SeasonState {
+  /** By the chain's clock. */
+  now: number
+  anchored: readonly Window[]
+  /** This observatory's first answers. */
+  answers: readonly FirstAnswer[]
+  delaysSeconds: readonly number[]
+}
+
 /**
- * The latest window behind each delay, until the closing one has evidence; and those that are anchored, since a source can be corrected.
+ * Lists the earlier windows to work on: those that are anchored, since a source can be corrected; the one whose first answer pays
+ * most; and the latest behind each delay that has no answer, until the closing one has evidence.
  * None unless the feed knows the season: an ordinary index of the first days is not what is certain by then.
  */
-export function listInterimJobs(
-  name: string,
-  feed: FeedSpec,
-  cover: SoldWindow,
-  now: number,
-  anchored: readonly Window[],
-  delaysSeconds: readonly number[] = [0],
-): Job[] {
-  const { coverId, feedId, from, to, interimSeconds } = cover
+export function listInterimJobs(name: string, feed: FeedSpec, cover: SoldWindow, state: SeasonState): Job[] {
+  const { coverId, feedId, from, to, interimSeconds, accepts } = cover
+  const { now, anchored, delaysSeconds } = state
   if (interimSeconds === undefined) return []
-  const latest = delaysSeconds.map(delay => ({
-    from,
-    to: from + Math.floor((Math.min(now - delay, to - 1) - from) / interimSeconds) * interimSeconds,
-  }))
+  const season = { from, to, interimSeconds, ...(accepts && { accepts }) }
+  const answers = state.answers.filter(one => one.to === to || isInterimWindow(cover, { from, to: one.to }))
+  // The highest of all may never find a quorum. Once it is no longer awaited, the highest of the rest must be paid.
+  const awaited = answers.filter(answer => now < waitsUntil(answer, to))
+  const highest = [answers, awaited].flatMap(some => findHighest(feed, some) ?? [])
+  const paying = highest.filter(({ value }) => paysMore(feed, value, [])).map(answer => ({ from, to: answer.to }))
+  const unread = delaysSeconds
+    .map(delay => findLatestInterim(season, now - delay))
+    .filter(window => answers.every(answer => answer.to < window.to))
   const isClosed = anchored.some(window => window.from === from && window.to === to)
-  return (isClosed ? anchored : [...anchored, ...latest])
+  return [...anchored, ...paying, ...(isClosed ? [] : unread)]
     .filter(window => isInterimWindow(cover, window) && findSeasonEnd(feed, window) === to)
     .map(window => ({
       name: `${name}, until ${formatUtcSeconds(window.to)}`,
@@ -49,20 +74,22 @@ export function listInterimJobs(
       feedId,
       window: { from, to: window.to },
       coverId,
-      season: { from, to, interimSeconds },
+      season,
     }))
 }
 
-/** Whether a pack pays more than every reading of its season that stands. True for any other job. */
+/** Whether a pack pays more than every reading of its season that stands, and comes after them. True for any other job. */
 export async function isWorthAnchoring(
   { registry }: WorkDeps,
-  { feed, feedId, season }: Job,
+  { feed, feedId, window, season }: Job,
   claims: Claims,
 ): Promise<boolean> {
   if (season === undefined) return true
   const index = BigInt(claims.index.scaled)
   if (!paysMore(feed, index, [])) return false
-  const anchors = (registry.anchorsWithin?.(feedId, season.from, season.to) ?? []).filter(
+  const { anchorsWithin = () => [] } = registry
+  if (await findLaterReading({ ...registry, anchorsWithin }, season, { feedId, ...window })) return false
+  const anchors = anchorsWithin(feedId, season.from, season.to).filter(
     anchor => isInterimWindow(season, anchor) || (anchor.from === season.from && anchor.to === season.to),
   )
   // A revision replaces the reading of its window.

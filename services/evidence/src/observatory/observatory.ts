@@ -25,6 +25,7 @@ import { fallbackOf } from '../packs/feed-sources.ts'
 import { obtainSource } from '../packs/fetch.ts'
 import { type OpenGrids, withGrids } from '../packs/grid-inputs.ts'
 import { parseOnce } from '../packs/parse-once.ts'
+import { isAllRevising } from '../packs/revisions.ts'
 import { chooseSourceClock } from '../packs/source-clock.ts'
 import { gapSeconds } from '../packs/source-delay.ts'
 import type { MeasureDeps } from '../progress/measure.ts'
@@ -35,6 +36,9 @@ import { watchLocalStart } from '../relayer/local-peers.ts'
 import { openSite, type Site } from '../relayer/publish/site.ts'
 import { createCollector, type Wanted, wantedBy } from '../scope/collector.ts'
 import { scopeConfigSchema } from '../scope/config.ts'
+import { openAnswerStore } from '../scope/cumulative/answer-store.ts'
+import { createSeasonCollector } from '../scope/cumulative/collect.ts'
+import { createFirstAnswers, holdsFirstAnswers } from '../scope/cumulative/first-answers.ts'
 import { scopeOf } from '../scope/scope.ts'
 import { stationReader } from '../stations/records/reader.ts'
 import { describeAgenda } from './agenda.ts'
@@ -118,6 +122,8 @@ interface ChainParts {
     scopes: ReturnType<typeof operatorScopes>
     follow(): ReturnType<typeof followCovers>
     wanted(): Promise<Wanted[]>
+    /** Reads the first answers of cumulative readings that are due. */
+    collectSeasons(signal?: AbortSignal): Promise<void>
   }
   deps: WorkDeps
   measuring: MeasureDeps
@@ -174,7 +180,10 @@ function assemble(
   const obtain: Obtain =
     deps.obtain ?? (async (feed, window) => (await obtainSource({ catalogue, feed, window, ...accessTo(feed) })).inputs)
   const notePages = watchFeedPages()
-  const measure: WorkDeps['produce'] = (job, sequence, revises) => {
+  const compute: Compute =
+    deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse }))
+  const answerStore = openAnswerStore(config.storeDir)
+  const measure = (job: Job, sequence: number, revises: Hex | null, obtain: Obtain) => {
     const { feed, window, coverId, repeats } = job
     return produceAep({
       catalogue,
@@ -184,7 +193,7 @@ function assemble(
       revises,
       ...accessTo(feed),
       obtain: () => notePages(job, obtain(feed, window)),
-      compute: deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })),
+      compute,
       checksRange: repeats !== undefined && !repeats.isSold,
     }).catch((error: unknown) => {
       if ((coverId === undefined && !repeats) || (error instanceof NexusError && error.exitCode !== ExitCode.bug))
@@ -194,17 +203,19 @@ function assemble(
     })
   }
   const noteApis = watchMedianApis()
-  const produce: WorkDeps['produce'] = async (job, sequence, revises) => {
-    const produced = await measure(job, sequence, revises)
-    noteApis(job, produced.result)
-    return produced
-  }
+  const produceFrom =
+    (choose: (feed: Job['feed']) => Obtain | Promise<Obtain>): WorkDeps['produce'] =>
+    async (job, sequence, revises) => {
+      const produced = await measure(job, sequence, revises, async (feed, window) => (await choose(feed))(feed, window))
+      noteApis(job, produced.result)
+      return produced
+    }
   const awaitStart = watchLocalStart(transport, config, clock)
   const alone = oneAtATime()
   const observatory = sha256Hex(canonicalBytes([hostname(), config.databaseFile, config.relayers]))
   const openShard = createShards(metrics, config.replica)
   const isDaily = ({ feed }: Job) => readsDailyPublishers(catalogue, config.sources, feed)
-  const shared = { clock, transport, produce, isDaily, onStep }
+  const shared = { clock, transport, isDaily, onStep }
 
   const open = ({ chain: settings, relayers }: ChainConfig, place: number): ChainParts => {
     const isFirst = place === 0
@@ -224,6 +235,12 @@ function assemble(
       components: settings.components,
       fromBlock: settings.fromBlock,
     })
+    const answers = createFirstAnswers({ catalogue, store: answerStore, registry, obtain, compute })
+    const produce = produceFrom(feed => (holdsFirstAnswers(feed) ? answers.obtain : obtain))
+    // A table that is corrected in time can still be disputed, so it is read as it is now.
+    const recheck = produceFrom(async feed =>
+      holdsFirstAnswers(feed) && (await isAllRevising(catalogue, feed)) ? answers.obtain : obtain,
+    )
     correctJobTimes(database, clock.nowMs())
     const state = openState(database)
     const uptime = createUptime(() => clock.nowMs())
@@ -256,16 +273,31 @@ function assemble(
       const own = scopeOf({ sources: config.sources, chain: settings, scope }, catalogue)
       const readFeed = publishedFeeds(chain, coverPools)
       const checkSuspension = createSuspensionCheck({ client: chain.client, clock }, settings, config.addedPacks)
+      const retryMs = config.sourceRetryMs
+      const collectSeasons = createSeasonCollector({ catalogue, store: answerStore, answers, clock, log, retryMs })
+      async function wanted(): Promise<Wanted[]> {
+        const head = registry.head()
+        // Passes keep the list of covers fresh, and `/ready` says if there is none.
+        return head ? wantedBy(own, await unpaid.sold(head, 0).catch(() => []), readFeed) : []
+      }
       return {
         unpaid,
         scopes,
         follow: () =>
-          followCovers({ clock, database, registry, unpaid, readFeed, scopes, own, catalogue, checkSuspension }),
-        async wanted() {
-          const head = registry.head()
-          // Passes keep the list of covers fresh, and `/ready` says if there is none.
-          return head ? wantedBy(own, await unpaid.sold(head, 0).catch(() => []), readFeed) : []
-        },
+          followCovers({
+            clock,
+            database,
+            registry,
+            unpaid,
+            readFeed,
+            scopes,
+            own,
+            catalogue,
+            checkSuspension,
+            listAnswers: answerStore.list,
+          }),
+        wanted,
+        collectSeasons: async signal => collectSeasons(await wanted(), registry.head()?.timestamp ?? 0, signal),
       }
     }
     const covers = settings.coverPools && coversOf(settings.coverPools)
@@ -283,7 +315,7 @@ function assemble(
       ...(covers && { covers }),
       deps: {
         ...shared,
-        ...{ state, registry, others },
+        ...{ state, registry, others, produce, recheck },
         readCap: createCapReader({ chain, registry, unpaid: covers?.unpaid }, settings),
         log: deps.log ?? createLog(all.length > 1 ? `observatory on chain ${chainId}` : 'observatory', config.logLevel),
         config: { ...config, relayers },
@@ -392,6 +424,7 @@ function collectFor(
   )
   return async signal => {
     await collector.collect(await listWanted(chains, jobs), signal)
+    for (const { covers } of chains) await covers?.collectSeasons(signal)
     return undefined
   }
 }
@@ -587,6 +620,7 @@ async function forgetWaits({ registry, covers, database }: ChainParts): Promise<
   await registry.sync()
   const head = registry.head()
   if (head) await covers?.unpaid.sold(head, head.timestamp)
+  await covers?.collectSeasons()
   retryJobsNow(database)
 }
 

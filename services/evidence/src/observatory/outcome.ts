@@ -29,6 +29,8 @@ export interface WorkDeps {
   config: Pick<ObservatoryConfig, 'relayers' | 'delivery' | 'sourceRetryMs' | 'storeDir'>
   /** @param revises the anchored pack of the same window that this one corrects */
   produce(job: Job, sequence: number, revises: Hex | null): Promise<Produced>
+  /** Measures a job again, to see whether its source was corrected. Left out, `produce` does that. */
+  recheck?: WorkDeps['produce']
   /** Whether its sources have news at most once a day. Left out, any may have some at any time. */
   isDaily?(job: Job): boolean
   /** Left out where there is one chain. */

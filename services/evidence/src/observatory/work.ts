@@ -23,6 +23,10 @@ export async function work(deps: WorkDeps, job: Job): Promise<JobOutcome> {
   if ((registry.head()?.timestamp ?? 0) < job.window.to) return { kind: 'window-open' }
   if (job.repeats?.objection) return { kind: 'skipped' }
   const isGood = await isStillGood(deps, job, record, anchor?.aepId ?? null)
+  if (!isGood && givesWay(deps, job, record)) {
+    state.release(job, deps.clock.nowMs() + deps.config.sourceRetryMs, ['too few operators have the same first answer'])
+    return { kind: 'postponed' }
+  }
   const sealed =
     isGood && record.aepId
       ? record.aepId
@@ -35,6 +39,10 @@ export async function work(deps: WorkDeps, job: Job): Promise<JobOutcome> {
   state.release(job, deps.clock.nowMs() + deps.config.sourceRetryMs, refusals)
   return { kind: 'postponed' }
 }
+
+/** A sealed pack holds up its feed. An earlier cumulative reading may never find a quorum, and must not starve the closing one. */
+const givesWay = ({ clock, config }: WorkDeps, { season }: Job, { state, sealedAtMs }: JobRecord): boolean =>
+  season !== undefined && state === 'sealed' && clock.nowMs() - (sealedAtMs ?? 0) >= config.delivery.abandonMs
 
 /** When a reorganisation of the chain takes an anchor back, relayers send the same report again. So the pack stays, and no other is made. */
 function withoutAnchor({ state, clock }: WorkDeps, job: Job): JobRecord {

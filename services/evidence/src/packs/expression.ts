@@ -35,6 +35,9 @@ function askRule<T>({ model, params }: FeedModel, ask: (rule: Rule) => T): T | n
 export const findSeasonEnd = (feed: FeedModel, window: Window): number =>
   askRule(feed, rule => findSeason(rule, window).to) ?? window.to
 
+/** Whether the feed states the end of its season, as one with cumulative readings must. */
+export const knowsSeason = (feed: FeedModel): boolean => askRule(feed, ({ lastDay }) => lastDay !== '') ?? false
+
 /** Whether the window's reading states only what is certain so far. */
 export const isInterim = (feed: FeedSpec, window: Window): boolean => findSeasonEnd(feed, window) > window.to
 

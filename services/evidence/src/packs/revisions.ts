@@ -4,7 +4,7 @@ import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import type { Catalogue } from './catalogue.ts'
 import type { Collection } from './collection.ts'
-import { PLAN } from './feed-sources.ts'
+import { PLAN, splitFeed } from './feed-sources.ts'
 import { findNamedSource } from './named-sources.ts'
 import type { Service } from './service.ts'
 import type { AskOptions, SourceDocument } from './source-documents.ts'
@@ -19,6 +19,12 @@ export async function revisingService(catalogue: Catalogue, { source }: FeedSpec
   const service = source.adapter === PLAN ? undefined : findNamedSource(catalogue, source)?.service
   if (!service?.revisions) return null
   return (await catalogue.source(source.adapter, source.codeHash).loadRequest()).readsParts ? service : null
+}
+
+/** Whether each source of a feed says that it changes final data. A change is then no correction. */
+export async function isAllRevising(catalogue: Catalogue, feed: FeedSpec): Promise<boolean> {
+  const services = await Promise.all(splitFeed(feed).map(part => revisingService(catalogue, part)))
+  return services.every(service => service !== null)
 }
 
 /**

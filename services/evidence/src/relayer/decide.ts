@@ -7,6 +7,7 @@ import type { PackReport } from '../aep/build.ts'
 import { readDocument } from '../aep/pack.ts'
 import { retryAfterMs } from '../packs/retry-after.ts'
 import { type EvaluateDeps, evaluate } from './evaluate.ts'
+import type { OrderVerdict } from './order-check.ts'
 import { type OperatorKeys, requestReceipt } from './receipts.ts'
 import type { Recovery } from './recovery.ts'
 import { isStoreFailure } from './s3/client.ts'
@@ -31,6 +32,8 @@ export interface DecideDeps {
   peersAgree?(pack: PackRecord): Promise<boolean>
   /** Why the operator does not sign this window. It is asked again here, since a restart may have changed the scope. */
   windowObjection?(report: PackReport, feed: FeedSpec): Promise<string | undefined>
+  /** Left out, cumulative readings are signed in any order. */
+  checkOrder?(report: PackReport): Promise<OrderVerdict>
   /** Keeps the feed of a pack that is not accepted, in case others anchor it. */
   rememberFeed?(feed: FeedSpec): void
   /** Shortest time between two looks at a pack that cannot be judged yet. */
@@ -69,6 +72,13 @@ async function judge(deps: DecideDeps, pack: PackRecord): Promise<void> {
   const objection = await deps.windowObjection?.(pack.report, feed)
   if (objection !== undefined) {
     refuse(deps, pack, [{ check: 'window', mine: objection, theirs: '' }])
+    return
+  }
+  const order = await deps.checkOrder?.(pack.report)
+  if (order && order.kind !== 'in-order') {
+    const differences = [{ check: 'window', mine: order.reason, theirs: '' }]
+    if (order.kind === 'unknown') postpone(deps, pack, differences, { error: order.reason })
+    else refuse(deps, pack, differences)
     return
   }
   const verdict = await evaluate(deps.evaluation, pack, files)

@@ -11,6 +11,7 @@ import { EXPRESSION } from '../packs/expression.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { isMedianResult, listApiValues, listTrueValues } from '../packs/median.ts'
 import { isProvisional } from '../packs/provisional.ts'
+import { holdsFirstAnswers } from '../scope/cumulative/first-answers.ts'
 import { explainOutOfRange } from '../scope/feeds/range.ts'
 import type { FeedWindow } from '../scope/windows.ts'
 import { withApisOf } from './median.ts'
@@ -25,6 +26,8 @@ export interface EvaluateDeps {
   registry: Pick<Registry, 'head' | 'sync' | 'latestSequence' | 'anchorsOfWindow' | 'stateOf'> &
     Partial<Pick<Registry, 'anchorsWithin'>>
   readings: OwnReadings
+  /** The readings by first answers, for feeds that hold them. Left out, `readings` serve all feeds. */
+  firstReadings?: OwnReadings | undefined
   compute: Compute
   /** How old an own copy may be when a pack disagrees with it. */
   freshMs: number
@@ -65,8 +68,9 @@ export async function evaluate(
   const ofChain = [...(await sequenceDifferences(deps, claims)), ...(await revisionDifferences(deps, claims, window))]
   const known = await deps.checkedElsewhere?.(report.aepRoot)
   if (known) return ofChain.length > 0 ? { kind: 'differs', differences: ofChain } : { kind: 'agrees', own: [...known] }
+  const readings = (holdsFirstAnswers(feed) && deps.firstReadings) || deps.readings
   const compareWithOwn = async (notOlderThanMs: number) => {
-    const obtained = await deps.readings.of(feed, window, notOlderThanMs)
+    const obtained = await readings.of(feed, window, notOlderThanMs)
     const compared = await withRecordsOf(files, {
       own: await withApisOf(deps, { feed, window, flags: claims.quality.flags }, obtained),
       catalogue: deps.catalogue,

@@ -10,6 +10,7 @@ import { type LoopOptions, startLoop } from '@nexus/runtime/service/loop'
 import { formatEther } from 'viem'
 import { publishedFeeds } from '../observatory/published-feeds.ts'
 import { createCollector, wantedBy } from '../scope/collector.ts'
+import { createSeasonCollector } from '../scope/cumulative/collect.ts'
 import { listLeftOut } from '../scope/left-out.ts'
 import { scopeOf } from '../scope/scope.ts'
 import { statementPath } from '../scope/statement.ts'
@@ -188,6 +189,8 @@ function collectorOf(parts: Parts, coverPools: Hex): LoopOptions['step'] {
   const { catalogue } = parts.evaluation
   const retryMs = COLLECT_AGAIN_MS
   const collector = createCollector({ catalogue, sources: config.sources, collection, clock, log, retryMs })
+  const { answerStore: store, firstAnswers: answers } = parts
+  const collectSeasons = createSeasonCollector({ catalogue, store, answers, clock, log, retryMs })
   const noteGaps = watchGaps({
     database: parts.database,
     readings: parts.evaluation.readings,
@@ -204,6 +207,7 @@ function collectorOf(parts: Parts, coverPools: Hex): LoopOptions['step'] {
     const sold = head ? await unpaid.sold(head, 0).catch(() => []) : []
     const wanted = wantedBy(scope, sold, readFeed)
     await collector.collect(wanted, signal)
+    if (head) await collectSeasons(wanted, head.timestamp, signal)
     await noteGaps(wanted, signal)
     const soldFeeds = new Set(sold.map(({ feedId }) => feedId))
     const ofCovers = wanted.filter(({ feedId }) => soldFeeds.has(feedId))
@@ -289,6 +293,7 @@ async function decideOne(parts: Parts, received: PackRecord): Promise<void> {
       recovery,
       peersAgree: askPeers,
       windowObjection: parts.scope.windowObjection,
+      checkOrder: parts.checkOrder,
       rememberFeed: openLedger(parts.database).rememberFeed,
       retryMs,
       onStep,

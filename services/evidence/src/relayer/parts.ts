@@ -29,6 +29,8 @@ import { parseOnce } from '../packs/parse-once.ts'
 import { chooseSourceClock } from '../packs/source-clock.ts'
 import { createCapReader } from '../recall/caps.ts'
 import { createSuspensionCheck } from '../recall/suspension.ts'
+import { openAnswerStore } from '../scope/cumulative/answer-store.ts'
+import { createFirstAnswers } from '../scope/cumulative/first-answers.ts'
 import { repeatsByFeed } from '../scope/repeats.ts'
 import { paysOn } from '../scope/rules.ts'
 import type { FeedWindow } from '../scope/windows.ts'
@@ -43,6 +45,7 @@ import type { IntakeDeps } from './intake.ts'
 import { preferLocalPeers } from './local-peers.ts'
 import { openMeasuring, type ReadCoverName } from './measuring.ts'
 import { missedBy } from './missed.ts'
+import { createOrderCheck } from './order-check.ts'
 import { type Compute, createOwnReadings, type Obtain, obtainFrom } from './own-reading.ts'
 import { ownReceipts } from './own-receipts.ts'
 import { createPeers } from './peers.ts'
@@ -194,6 +197,8 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   const readMembers = memberReader([{ chain, registry: config.chain.registry, coverPools, fromBlock }], config.sources)
   const obtain =
     deps.obtain ?? obtainFrom(catalogue, config.sources, sourceClock, readStations, collection, readMembers)
+  const answerStore = openAnswerStore(config.storeDir)
+  const firstAnswers = createFirstAnswers({ catalogue, store: answerStore, registry, obtain, compute })
 
   const checked = { transport, signer, log, timeoutMs: config.attestation.peerTimeoutMs }
   const signedElsewhere = new Set(config.signedElsewhere)
@@ -232,6 +237,8 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     repairs,
     heldRecords,
     collection,
+    answerStore,
+    firstAnswers,
     proofs,
     registry,
     readCap: createCapReader({ chain, registry, unpaid }, config.chain),
@@ -249,6 +256,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     peers,
     intake,
     scope,
+    checkOrder: createOrderCheck({ registry, soldCovers: scope.soldCovers }),
     loops,
     agendas,
     domain: { chainId: config.chain.chainId, registry: config.chain.registry },
@@ -256,6 +264,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
       catalogue,
       registry,
       readings: createOwnReadings({ catalogue, clock, obtain, compute }),
+      firstReadings: createOwnReadings({ catalogue, clock, obtain: firstAnswers.obtain, compute }),
       compute,
       freshMs: config.packs.freshMs,
       checkedElsewhere: config.ownRelayers && ownReceipts({ ...checked, relayers: config.ownRelayers }),

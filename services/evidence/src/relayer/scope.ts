@@ -50,6 +50,8 @@ export interface RelayerScope {
   admit(report: PackReport, feed: FeedSpec): Promise<void>
   /** Why this window is not signed; undefined if it is. @throws NexusError `covers-unknown`, retryable */
   windowObjection(report: PackReport, feed: FeedSpec): Promise<string | undefined>
+  /** Lists the open covers of pools, with all that were sold on this window. @throws NexusError `covers-unknown`, retryable */
+  soldCovers(window: FeedWindow): Promise<SoldWindow[]>
   /** The signed statement. Its bytes change once a day, and when an observatory appears or goes. */
   statement(): Promise<Uint8Array>
   /** @returns whether the statement may have changed */
@@ -130,6 +132,7 @@ export function openScope(deps: ScopeDeps): RelayerScope {
 
   return {
     requireAllowed,
+    soldCovers,
     async admit(report, feed) {
       if (registry.anchor(report.aepRoot)) return // it is only archived, which costs no gas
       requireAllowed(report.feedId, feed)

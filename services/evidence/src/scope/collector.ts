@@ -20,7 +20,7 @@ import type { Scope } from './scope.ts'
 
 /** Strangers can sell any number of covers. They must not fill the disk. */
 const MAX_FEEDS = 1_000
-const KEEP_SECONDS = 4 * 365 * DAY
+export const KEEP_SECONDS = 4 * 365 * DAY
 /** A source that fails for so long gets an alarm. */
 const ALARM_MS = 3_600_000
 
@@ -31,6 +31,8 @@ export interface CollectorDeps extends CollectingDeps {
 /** A period that will be measured. `feed` gives null for one that the operator does not read. */
 export interface Wanted extends WantedPeriod {
   feed(): Promise<FeedSpec | null>
+  /** The step of its cumulative readings, if it has any. */
+  interimSeconds?: number | undefined
 }
 
 /** The periods that an operator has listed, then those of covers in its tokens. Fallbacks are among them: they can take over afterwards. */
@@ -46,11 +48,13 @@ export function wantedBy(
     ...period,
     windows: { lengthSeconds: windowSeconds, stepSeconds },
   }))
-  return [...listed, ...sold.filter(isListed), ...others].map(({ feedId, from, to, windows }) => ({
+  const periods: Omit<Wanted, 'feed'>[] = [...listed, ...sold.filter(isListed), ...others]
+  return periods.map(({ feedId, from, to, windows, interimSeconds }) => ({
     feedId,
     from,
     to,
     windows,
+    ...(interimSeconds !== undefined && { interimSeconds }),
     async feed() {
       const feed = await readFeed(feedId)
       return feed && feedObjections(scope, feedId, feed).length === 0 ? feed : null

@@ -67,3 +67,9 @@ export function isInterimWindow(
   if (interimSeconds === undefined || window.to <= from || window.to >= to) return false
   return hasWindow({ from, to, windows: { lengthSeconds: 0, stepSeconds: interimSeconds } }, window)
 }
+
+/** Returns the last window before the closing one that has ended by this time. Before the first step, it is no window of the cover. */
+export const findLatestInterim = (
+  { from, to, interimSeconds }: Window & { interimSeconds: number },
+  time: number,
+): Window => ({ from, to: from + Math.floor((Math.min(time, to - 1) - from) / interimSeconds) * interimSeconds })

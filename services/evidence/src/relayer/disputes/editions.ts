@@ -8,6 +8,7 @@ import type { Collection } from '../../packs/collection.ts'
 import { splitFeed } from '../../packs/feed-sources.ts'
 import { revisingService } from '../../packs/revisions.ts'
 import type { Sources } from '../../packs/sources-config.ts'
+import { holdsFirstAnswers } from '../../scope/cumulative/first-answers.ts'
 import { type Compute, computeReading, type OwnReading, type OwnReadings } from '../own-reading.ts'
 import { createQuakeHistory, type QuakeQuestion } from './quake-history.ts'
 
@@ -16,6 +17,7 @@ export interface EditionsDeps {
   collection: Collection
   sources: Sources
   readings: OwnReadings
+  firstReadings?: OwnReadings | undefined
   compute: Compute
   clock: Clock
 }
@@ -38,6 +40,7 @@ export function createEditions(deps: EditionsDeps): ListEditions {
     const { feed, period, own } = question
     const voidTimes = own.inputs.flatMap(input => input.voidTimes ?? [])
     for (const asOf of listEarlierTimes(voidTimes, period.to)) yield await readings.of(feed, window, 0, asOf)
+    if (deps.firstReadings && holdsFirstAnswers(feed)) yield await deps.firstReadings.of(feed, window, 0)
     const isSaved = (part: FeedSpec) =>
       collection.list(feedIdOf(part)).some(({ from, to }) => from === window.from && to === window.to)
     if ((await listRevising(catalogue, feed)).some(isSaved)) {

@@ -1,0 +1,65 @@
+/** The order in which cumulative readings are signed (INV-REL-20): none after a later one, and none twice. */
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { AnchorRecord, Registry } from '@nexus/runtime/evidence-registry/registry'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
+import { paysOn } from '../rules.ts'
+import { type FeedWindow, isInterimWindow } from '../windows.ts'
+
+type Anchors = Pick<Registry, 'anchorsOfWindow' | 'anchorsWithin' | 'stateOf'>
+type Terms = Pick<SoldWindow, 'from' | 'to' | 'interimSeconds' | 'accepts'>
+type Statement = Pick<AnchorRecord, 'value' | 'eql' | 'provisional'>
+
+const isAccepted = ({ accepts }: Terms, { eql, provisional }: Statement): boolean =>
+  !accepts || (eql >= accepts.minEql && (accepts.acceptsProvisional || !provisional))
+
+/** A disputed pack stands until it is void, or a dispute alone would open the windows before it. */
+async function findStanding(registry: Anchors, anchors: readonly AnchorRecord[]): Promise<AnchorRecord | undefined> {
+  for (const anchor of anchors.toReversed()) if ((await registry.stateOf(anchor.aepId)) !== 'void') return anchor
+  return undefined
+}
+
+/** Returns a reading of a cover that stands for a later window. It does not shut out the replacement of a void pack. */
+export async function findLaterReading(
+  registry: Anchors,
+  cover: Terms,
+  { feedId, from, to }: FeedWindow,
+): Promise<AnchorRecord | undefined> {
+  const later = registry
+    .anchorsWithin(feedId, cover.from, cover.to)
+    .filter(anchor => anchor.from === from && anchor.to > to && isAccepted(cover, anchor))
+    .filter(anchor => anchor.to === cover.to || isInterimWindow(cover, anchor))
+  if (later.length === 0) return undefined
+  const own = registry.anchorsOfWindow(feedId, from, to).findLast(anchor => isAccepted(cover, anchor))
+  return own && (await registry.stateOf(own.aepId)) === 'void' ? undefined : findStanding(registry, later)
+}
+
+/** Returns why one cover has no use for a pack, or undefined if it has. */
+async function explainUnneeded(registry: Anchors, cover: SoldWindow, pack: FeedWindow & Statement) {
+  const finals = registry
+    .anchorsOfWindow(pack.feedId, pack.from, pack.to)
+    .filter(anchor => !anchor.provisional && isAccepted(cover, anchor))
+  const same = await findStanding(registry, finals)
+  // A pack with the same statement has only lost a race. The check of revisions refuses it as a duplicate.
+  if (same && (same.value !== pack.value || same.eql !== pack.eql || pack.provisional))
+    return `the cumulative reading of this window stands in pack ${same.aepId}, and is signed again only if that becomes void`
+  if (cover.interimSeconds === undefined) return undefined
+  const later = await findLaterReading(registry, cover, pack)
+  return later && `the later cumulative reading until ${formatUtcSeconds(later.to)} stands in pack ${later.aepId}`
+}
+
+/** Returns why a pack of a cumulative reading is out of order. It is in order if any sold cover still needs it. */
+export async function explainOutOfOrder(
+  registry: Anchors,
+  pack: FeedWindow & Statement,
+  sold: readonly SoldWindow[],
+): Promise<string | undefined> {
+  const buyers = sold.filter(cover => paysOn(cover, pack))
+  if (buyers.every(({ interimSeconds }) => interimSeconds === undefined)) return undefined
+  const isOwed = (cover: SoldWindow) => !cover.isStandby && isAccepted(cover, pack)
+  let reason: string | undefined
+  for (const cover of buyers.filter(one => one.interimSeconds !== undefined || isOwed(one))) {
+    reason = await explainUnneeded(registry, cover, pack)
+    if (reason === undefined) break
+  }
+  return reason
+}
