@@ -4,19 +4,11 @@ import { getDuties, writeAction } from '@nexus/lib/index'
 import { expect } from 'chai'
 import { createWalletClient, http } from 'viem'
 import { foundry } from 'viem/chains'
+import { openAskingOperator } from '../support/asking-operator.ts'
 import { person } from '../support/growing-network.ts'
-import { DONOR, INVESTOR, openStormSeason, SELLER, type StormSeason, USD } from '../support/storm-season.ts'
+import { DONOR, INVESTOR, LATITUDES, openStormSeason, SELLER, type StormSeason, storm, USD } from '../support/storm-season.ts'
 
-/** A storm of 140 kn in the form of HURDAT2. It goes west along a latitude, from 58° W to 66° W in two days. */
-function storm(id: string, day: string, lat: number): string[] {
-  const fixes = Array.from({ length: 9 }, (_, n) => {
-    const time = new Date(Date.parse(day) + n * 6 * 3_600_000).toISOString().replaceAll(/\D/g, '')
-    return `${time.slice(0, 8)}, ${time.slice(8, 12)},  , HU, ${lat.toFixed(1)}N, ${58 + n}.0W, 140, 930,`
-  })
-  return [`${id}, UNNAMED, ${fixes.length},`, ...fixes]
-}
-
-const [ANGUILLA, DOMINICA, GRENADA, FAR] = [18.3, 15.3, 12.1, 35]
+const { ANGUILLA, DOMINICA, GRENADA, FAR } = LATITUDES
 const TRACKS = [
   ...storm('AL011997', '1997-09-01', GRENADA),
   ...storm('AL012003', '2003-09-01', ANGUILLA),
@@ -27,10 +19,13 @@ const TRACKS = [
   ...storm('AL022017', '2017-09-08', DOMINICA),
   '',
 ].join('\n')
+/** The publisher adds a storm that would give Grenada a claim, and so cut the others. */
+const REVISED = TRACKS + storm('AL032017', '2017-09-02', GRENADA).join('\n')
 
 describe('three islands that share a limit of 15 million', function () {
   this.bail(true)
   let season: StormSeason
+  let operator: ReturnType<typeof openAskingOperator>
   const show = async () => JSON.parse(await season.follow('pool show', SELLER, '--json'))
   const connect = (signer: number) => ({
     client: createWalletClient({ account: person(signer), chain: foundry, transport: http(season.chain.url) }),
@@ -41,7 +36,10 @@ describe('three islands that share a limit of 15 million', function () {
     season = await openStormSeason(TRACKS, { only: ['Anguilla', 'Dominica', 'Grenada'] })
     await season.deploy()
   })
-  after(() => season?.stop())
+  after(async () => {
+    operator?.close()
+    await season?.stop()
+  })
 
   it('get one offer, once each has an account', async () => {
     const { at, follow, refuse, findCommand, read } = season
@@ -121,6 +119,15 @@ describe('three islands that share a limit of 15 million', function () {
     )
   })
 
+  it('lose nothing to an operator that asks for the tracks of a passing revision (INV-REL-20)', async () => {
+    operator = openAskingOperator(season)
+    await operator.awaitFirstAnswers()
+    season.publish(REVISED)
+    const verdicts = await operator.ask('Grenada', windows => windows.slice(-4))
+    season.publish(TRACKS)
+    expect(verdicts.map(verdict => verdict.split(':')[0])).to.deep.equal(Array(4).fill('pending'))
+  })
+
   it("are in the supervisor's report", async () => {
     await season.run('report supervisor --from 2017-01-01 --to 2018-01-01 --out report')
     const { groups, members, figures } = season.read('report/report.json')
@@ -150,5 +157,13 @@ describe('three islands that share a limit of 15 million', function () {
     expect(paid[1]).to.equal(7_500_000n * USD)
     expect(await follow('reconstruct')).to.include('every step holds')
     await run('report verify report')
+  })
+
+  it('keep their amounts when an operator asks for revised tracks months later (INV-REL-20)', async () => {
+    season.publish(REVISED)
+    await season.moveTo('2018-05-17')
+    const [earlier, closing] = await operator.ask('Grenada', windows => windows.slice(-2))
+    expect(earlier).to.match(/^refused: the later cumulative reading until 2017-12-01/)
+    expect(closing).to.match(/^refused: the cumulative reading of this window stands/)
   })
 })

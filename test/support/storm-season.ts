@@ -25,6 +25,17 @@ const listLines = (language: string) =>
     text.trim().split(/\n\s*/),
   )
 
+export const LATITUDES = { ANGUILLA: 18.3, DOMINICA: 15.3, GRENADA: 12.1, FAR: 35 }
+
+/** A storm in the form of HURDAT2. It goes west along a latitude, from 58° W to 66° W in two days. */
+export function storm(id: string, day: string, lat: number, knots = 140): string[] {
+  const fixes = Array.from({ length: 9 }, (_, n) => {
+    const time = new Date(Date.parse(day) + n * 6 * 3_600_000).toISOString().replaceAll(/\D/g, '')
+    return `${time.slice(0, 8)}, ${time.slice(8, 12)},  , HU, ${lat.toFixed(1)}N, ${58 + n}.0W, ${knots}, 930,`
+  })
+  return [`${id}, UNNAMED, ${fixes.length},`, ...fixes]
+}
+
 const HEADER = [
   'SID,SEASON,NUMBER,BASIN,SUBBASIN,NAME,ISO_TIME,NATURE,LAT,LON,WMO_WIND,WMO_PRES,WMO_AGENCY,TRACK_TYPE,USA_AGENCY,USA_LAT,USA_LON,USA_WIND',
   ' ,Year, , , , , , ,degrees_north,degrees_east,kts,mb, , , ,degrees_north,degrees_east,kts',
@@ -58,14 +69,17 @@ function toIbtracs(hurdat2: string) {
 
 /** Serves what the publisher would have had at the chain's time. */
 async function startPublisher(hurdat2: string, readNow: () => Promise<number>) {
-  const rows = toIbtracs(hurdat2)
+  let rows = toIbtracs(hurdat2)
   const server = createServer(async ({ url }, response) => {
     if (url !== FILE) return void response.writeHead(404).end()
     const until = (Math.floor((await readNow()) / DAY) - 1) * DAY
     response.end([...HEADER, ...rows.filter(({ at }) => at <= until).map(({ text }) => text), ''].join('\n'))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, server }
+  function publish(tracks: string): void {
+    rows = toIbtracs(tracks)
+  }
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, server, publish }
 }
 
 export type StormSeason = Awaited<ReturnType<typeof openStormSeason>>
@@ -177,6 +191,14 @@ export async function openStormSeason(hurdat2: string, { only, buildPages }: Sea
     findCommand,
     balanceOf,
     awaitPayouts,
+    mineUntil,
+    /** Replaces the publisher's tracks. */
+    publish: publisher.publish,
+    /** Returns each member's claim, in whole dollars. */
+    async readClaims(): Promise<Record<string, number>> {
+      const { members } = JSON.parse(await folder.run(`${findCommand('pool show')} --json`, SELLER)).group
+      return Object.fromEntries([...accounts.keys()].map((name, n) => [name, Math.round(members[n].claimAssets / Number(USD))]))
+    },
     moveTo: (day: string) => chain.moveTo(secondsAt(day)),
     /** Runs a command of the how-to. */
     follow: (start: string, signer = SELLER, more = '') => folder.run(`${findCommand(start)} ${more}`, signer),
@@ -195,10 +217,10 @@ export async function openStormSeason(hurdat2: string, { only, buildPages }: Sea
     /** Waits until so many members have a reading that pays. */
     awaitClaims: (members: number) =>
       mineUntil(`${members} claims`, async () => (await countFeeds(({ value }) => value > 0n)) >= members),
-    awaitClosingReadings: () =>
+    awaitClosingReadings: (end = '2017-12-01') =>
       mineUntil(
         'the last readings',
-        async () => (await countFeeds(({ to }) => to === secondsAt('2017-12-01'))) === accounts.size,
+        async () => (await countFeeds(({ to }) => to === secondsAt(end))) === accounts.size,
       ),
     async stop(): Promise<void> {
       if (node?.kill()) await once(node, 'exit')
