@@ -6,7 +6,16 @@ import { createWalletClient, http } from 'viem'
 import { foundry } from 'viem/chains'
 import { openAskingOperator } from '../support/asking-operator.ts'
 import { person } from '../support/growing-network.ts'
-import { DONOR, INVESTOR, LATITUDES, openStormSeason, SELLER, type StormSeason, storm, USD } from '../support/storm-season.ts'
+import {
+  DONOR,
+  INVESTOR,
+  LATITUDES,
+  openStormSeason,
+  SELLER,
+  type StormSeason,
+  storm,
+  USD,
+} from '../support/storm-season.ts'
 
 const { ANGUILLA, DOMINICA, GRENADA, FAR } = LATITUDES
 const TRACKS = [

@@ -10,7 +10,7 @@ import { unpackHeader } from '@nexus/kit/report'
 import { httpTransport, jsonOf } from '@nexus/runtime/http/transport'
 import { listWindows } from '@nexus/runtime/pools/windows'
 import { eventually } from './process.ts'
-import { type StormSeason } from './storm-season.ts'
+import type { StormSeason } from './storm-season.ts'
 
 interface Outcome {
   outcome: string
@@ -92,7 +92,10 @@ export function openAskingOperator(season: StormSeason) {
           const { result } = await build(feed, { from, to })
           if (!('isReached' in result && result.isReached)) continue
           const pattern = season.at(`node/**/first-answers/${feedIdOf(feed)}-${from}/${to}_*`)
-          await season.mineUntil(`the first answers of ${member}`, async () => globSync(pattern).length > relayers.length)
+          await season.mineUntil(
+            `the first answers of ${member}`,
+            async () => globSync(pattern).length > relayers.length,
+          )
           break
         }
       }

@@ -197,7 +197,9 @@ export async function openStormSeason(hurdat2: string, { only, buildPages }: Sea
     /** Returns each member's claim, in whole dollars. */
     async readClaims(): Promise<Record<string, number>> {
       const { members } = JSON.parse(await folder.run(`${findCommand('pool show')} --json`, SELLER)).group
-      return Object.fromEntries([...accounts.keys()].map((name, n) => [name, Math.round(members[n].claimAssets / Number(USD))]))
+      return Object.fromEntries(
+        [...accounts.keys()].map((name, n) => [name, Math.round(members[n].claimAssets / Number(USD))]),
+      )
     },
     moveTo: (day: string) => chain.moveTo(secondsAt(day)),
     /** Runs a command of the how-to. */

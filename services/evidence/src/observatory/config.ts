@@ -116,6 +116,8 @@ export interface Job {
   repeats?: { dueAt: number; isFirst?: boolean; isSold?: boolean; objection?: string | undefined }
   /** For a cumulative reading before the closing one: the cover's period and step. */
   season?: Window & { interimSeconds: number } & Pick<SoldWindow, 'accepts'>
+  /** The highest level that a sold cover demands of this window, if that is above 1. */
+  minEql?: number
 }
 
 export type ObservatoryConfig = Omit<z.infer<typeof observatorySchema>, 'sources' | 'jobs'> & {

@@ -8,7 +8,7 @@ import type { Catalogue } from '../packs/catalogue.ts'
 import { DEFAULT_MAX_PACKS_PER_DAY } from '../scope/config.ts'
 import type { AnswerStore } from '../scope/cumulative/answer-store.ts'
 import { type Member, pollOperators } from '../scope/quorum.ts'
-import { budgetRemedy, feedObjections, isListed, objectionText } from '../scope/rules.ts'
+import { budgetRemedy, feedObjections, isListed, objectionText, paysOn } from '../scope/rules.ts'
 import type { Scope } from '../scope/scope.ts'
 import { windowsUntil } from '../scope/windows.ts'
 import type { Job } from './config.ts'
@@ -121,6 +121,11 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
   for (const { job, isFree, maxPerDay } of interim) {
     const window = { from: job.window.from, to: job.window.from }
     if (!jobs.has(jobKey(job)) && (isFree || admit({ ...job, window }, maxPerDay))) jobs.set(jobKey(job), job)
+  }
+  for (const job of jobs.values()) {
+    const covers = (byFeed.get(job.feedId) ?? []).filter(cover => paysOn(cover, { feedId: job.feedId, ...job.window }))
+    const minEql = Math.max(...covers.map(({ accepts }) => accepts?.minEql ?? 1))
+    if (minEql > 1) job.minEql = minEql
   }
   // A listed cover of the same window serves an unlisted one too.
   const waits = overBudget.filter(({ cover, window }) => !jobs.has(jobKey({ feedId: cover.feedId, window })))

@@ -198,6 +198,10 @@ async function sealUnder(
     state.postpone(job, 'waiting', nowMs + newsMs, ['the source may still replace early readings'])
     return { kind: 'postponed' }
   }
+  if (corrected?.stands && !corrected.anchor.provisional && claims.eql <= corrected.anchor.eql) {
+    state.postpone(job, 'waiting', nowMs + newsMs, [`a cover demands a level above ${corrected.anchor.eql}`])
+    return { kind: 'postponed' }
+  }
   if (!(await isWorthAnchoring(deps, job, claims))) {
     state.postpone(job, 'no-index', nowMs + INTERIM_RETRIES * retryMs, ['no higher payout is certain so far'])
     return { kind: 'no-index' }

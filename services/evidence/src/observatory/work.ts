@@ -15,11 +15,13 @@ export async function work(deps: WorkDeps, job: Job): Promise<JobOutcome> {
   const { state, registry } = deps
   const anchor = registry.anchorsOfWindow(job.feedId, job.window.from, job.window.to).at(-1)
   const record = anchor ? state.job(job) : withoutAnchor(deps, job)
-  if (record.state === 'final' && record.aepId && !anchor?.provisional) return anchored(record.aepId)
-  // Early data are anchored as provisional. A pack that corrects them may be under way.
+  // Early data are anchored as provisional. And whoever builds a pack can lower its level, by the licence that it states.
+  const isWeak = anchor !== undefined && (anchor.provisional || anchor.eql < (job.minEql ?? 0))
+  if (record.state === 'final' && record.aepId && !isWeak) return anchored(record.aepId)
+  // A pack that replaces it may be under way.
   const isUnderWay = record.state === 'sealed' && (record.sequence ?? 0) > (anchor?.sequence ?? 0)
-  const standing = anchor && !(anchor.provisional && isUnderWay) && (await stands(deps, job, record, anchor))
-  if (standing && !anchor.provisional) return anchored(anchor.aepId)
+  const standing = anchor && !(isWeak && isUnderWay) && (await stands(deps, job, record, anchor))
+  if (standing && !isWeak) return anchored(anchor.aepId)
   if ((registry.head()?.timestamp ?? 0) < job.window.to) return { kind: 'window-open' }
   if (job.repeats?.objection) return { kind: 'skipped' }
   const isGood = await isStillGood(deps, job, record, anchor?.aepId ?? null)

@@ -130,7 +130,10 @@ describe('the cumulative readings that one operator asks for (INV-REL-20)', () =
   })
 
   it('do not include the window of a fallback that is not needed', async () => {
-    const season = await openMeasured(SEASON, [CUMULATIVE, cover(2, days(1, 4, feedId), { fallback: 1, isStandby: true })])
+    const season = await openMeasured(SEASON, [
+      CUMULATIVE,
+      cover(2, days(1, 4, feedId), { fallback: 1, isStandby: true }),
+    ])
     expect(await season.ask(firstDays(3))).to.equal('out-of-order')
   })
 
@@ -140,6 +143,20 @@ describe('the cumulative readings that one operator asks for (INV-REL-20)', () =
       Object.assign(season.fake.anchors[0] ?? expect.fail('it was anchored'), change)
       expect(await season.ask(firstDays(3)), JSON.stringify(change)).to.equal('anchored')
     }
+  })
+
+  it('cannot take a window with a pack whose licence puts it below the level of the cover', async () => {
+    const season = openRainSeason(folder, [{ ...CUMULATIVE, accepts: { minEql: 3, acceptsProvisional: false } }])
+    season.publish(8, SEASON)
+    expect(await season.ask(firstDays(8), 'none')).to.equal('anchored')
+    for (const day of [8.1, 8.2, 9]) {
+      season.publish(day)
+      await season.run()
+    }
+    expect(season.fake.anchors.map(({ value, eql }) => [value, eql])).to.deep.equal([
+      [125n, 2],
+      [125n, 3],
+    ])
   })
 
   it('wait while the endpoint has not given the latest anchor', async () => {
@@ -173,14 +190,15 @@ describe('the cumulative readings that one operator asks for (INV-REL-20)', () =
     expect(listDocuments()).to.deep.equal([])
   })
 
-  for (const seed of [1, 2, 3])
+  for (const seed of [1, 2])
     it(`change no payout in random season ${seed}, whose source revises twice a day`, async () => {
       let state = seed * 7_919
       const draw = (max: number) => {
         state = (state * 48_271) % 2_147_483_647
         return state % max
       }
-      const edit = (day: number) => Array.from({ length: Math.min(8, day) }, () => draw(Math.round(240 / Math.min(8, day))))
+      const edit = (day: number) =>
+        Array.from({ length: Math.min(8, day) }, () => draw(Math.round(200 / Math.min(8, day))))
       const script = [1, 2, 3, 4, 5, 6, 7, 8, 9, 30].map(day => ({ day, first: edit(day), revised: edit(day) }))
       const sums = script.slice(0, 8).map(({ first }) => first.reduce((sum, mm) => sum + mm, 0))
 

@@ -48,17 +48,20 @@ export function openRainSeason(folder: string, sold: readonly SoldWindow[] = [CU
   const clock = { ...systemClock, nowMs: () => fake.timestamp * 1_000, nowSeconds: () => fake.timestamp }
   const anchoredAt = new Map<Hex, number>()
   let amounts = ''
-  const obtain = async () => rainTable(MARCH, amounts, fake.timestamp)
+  const readUnder = (licence: string) => async () =>
+    rainTable(MARCH, amounts, fake.timestamp).map(input => ({ ...input, licence }))
+  // The relayer has stated no licence, so it takes that of each pack.
+  const [obtain, obtainOpen] = [readUnder('none'), readUnder('CC0-1.0')]
 
-  function startService(storeDir = mkdtempSync(path.join(folder, 'service-'))) {
+  function startService(obtain: typeof obtainOpen, storeDir = mkdtempSync(path.join(folder, 'service-'))) {
     const store = openAnswerStore(storeDir)
     const answers = createFirstAnswers({ catalogue, store, registry, obtain, compute })
     const collect = createSeasonCollector({ catalogue, store, answers, clock, log, retryMs: 1 })
     const wanted = wantedBy(scope, sold, async () => feed)
     return { storeDir, store, answers, collect: () => collect(wanted, fake.timestamp) }
   }
-  let relayer = startService()
-  const observatory = startService()
+  let relayer = startService(obtain)
+  const observatory = startService(obtainOpen)
 
   let produced: Pack | undefined
   const produceFrom =
@@ -90,7 +93,11 @@ export function openRainSeason(folder: string, sold: readonly SoldWindow[] = [CU
     if (order.kind !== 'in-order') return order.kind
     const readings = createOwnReadings({ catalogue, clock, obtain, compute })
     const firstReadings = createOwnReadings({ catalogue, clock, obtain: relayer.answers.obtain, compute })
-    const { kind } = await evaluate({ catalogue, registry, readings, firstReadings, compute, freshMs: 0 }, pack, pack.files)
+    const { kind } = await evaluate(
+      { catalogue, registry, readings, firstReadings, compute, freshMs: 0 },
+      pack,
+      pack.files,
+    )
     if (kind !== 'agrees') return kind
     if (fake.anchors.every(({ to }) => to <= pack.report.to)) fake.latest = pack.report.sequence
     fake.anchors.push(anchorOf(pack.report))
@@ -126,7 +133,7 @@ export function openRainSeason(folder: string, sold: readonly SoldWindow[] = [CU
     },
     /** Starts the relayer again, with its files or without. */
     restart(keepsFiles: boolean): void {
-      relayer = startService(keepsFiles ? relayer.storeDir : undefined)
+      relayer = startService(obtain, keepsFiles ? relayer.storeDir : undefined)
     },
     /** Lets the honest services do all that they can now. */
     async run(): Promise<void> {
@@ -142,10 +149,11 @@ export function openRainSeason(folder: string, sold: readonly SoldWindow[] = [CU
     },
     listAlarms: async () => (await findCorrections(listJobs())).map(({ message }) => message),
     /** One operator builds a pack from what the source says now, and asks the others to sign it. */
-    async ask(window: Window): Promise<string> {
+    async ask(window: Window, licence = 'CC0-1.0'): Promise<string> {
       const sequence = Math.max(0, ...fake.anchors.map(anchor => anchor.sequence), deps.state.lastSequence(feedId)) + 1
       const revises = registry.anchorsOfWindow(feedId, window.from, window.to).at(-1)?.aepId ?? null
-      const one = await produceAep({ catalogue, feed, window, sequence, revises, obtain, compute, clock })
+      const read = readUnder(licence)
+      const one = await produceAep({ catalogue, feed, window, sequence, revises, obtain: read, compute, clock })
       return one.kind === 'aep' ? offer(one.pack) : 'no-pack'
     },
     /** Changes the state of the last pack of so many days. */
