@@ -1,5 +1,5 @@
 /** One operator of a storm season, who asks the others to sign every true pack that it can build. It uses only its own certificate. */
-import { globSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
@@ -26,7 +26,11 @@ export function openAskingOperator(season: StormSeason) {
   const relayers: string[] = operators.map(({ url }: { url: string }) => url)
   const own = (name: keyof typeof operatorFiles) => season.at(`node/operator-1/${operatorFiles[name]}`)
   const tls = { certFile: own('certificate'), keyFile: own('certificateKey'), caFile: own('authorities') }
-  const transport = httpTransport(tls, { acceptsMoved: true })
+  const peerCertificates = globSync(season.at(`node/operator-?/${operatorFiles.certificate}`)).map(file =>
+    readFileSync(file, 'utf8'),
+  )
+  const serviceCount = globSync(season.at('node/operator-*')).length
+  const transport = httpTransport({ ...tls, peerCertificates }, { acceptsMoved: true })
   const readNow = async () => Number((await client.getBlock()).timestamp)
 
   /** Returns a member's feed, and its windows that have ended. */
@@ -57,16 +61,13 @@ export function openAskingOperator(season: StormSeason) {
   /** Returns a relayer's first verdict. Where it signs, that is once the pack is anchored. */
   async function send(relayer: string, aepId: string, body: Uint8Array): Promise<Outcome> {
     const limits = { timeoutMs: 60_000, mostBytes: 256_000 }
-    await eventually(`${relayer} to take a pack`, async () => {
-      const url = `${relayer}/packs`
-      const answer = await transport.request({ method: 'POST', url, body, contentType: 'application/zip', ...limits })
-      if (answer.status === 202) return true
-      if (answer.status < 429) throw new Error(JSON.stringify(jsonOf(answer)))
-      return undefined
-    })
+    const url = `${relayer}/packs`
+    const taken = await transport.request({ method: 'POST', url, body, contentType: 'application/zip', ...limits })
+    if (taken.status !== 202) throw new Error(`${relayer} did not take a pack: ${JSON.stringify(jsonOf(taken))}`)
     return eventually(`the verdict of ${relayer}`, async () => {
-      const url = `${relayer}/packs/${aepId}/outcome`
-      const answer = jsonOf(await transport.request({ method: 'GET', url, ...limits })) as Outcome
+      const answer = jsonOf(
+        await transport.request({ method: 'GET', url: `${url}/${aepId}/outcome`, ...limits }),
+      ) as Outcome
       return answer.anchor || answer.differences.length > 0 ? answer : undefined
     })
   }
@@ -94,7 +95,7 @@ export function openAskingOperator(season: StormSeason) {
           const pattern = season.at(`node/**/first-answers/${feedIdOf(feed)}-${from}/${to}_*`)
           await season.mineUntil(
             `the first answers of ${member}`,
-            async () => globSync(pattern).length > relayers.length,
+            async () => globSync(pattern).length === serviceCount,
           )
           break
         }

@@ -189,7 +189,7 @@ async function sealUnder(
       job.repeats && !isApart && !stated.some(isOutOfRange)
         ? ['the source has no final value for this period, or one beyond its bounds, or a code for a missing value']
         : stated
-    state.postpone(job, 'no-index', nowMs + newsMs, reasons)
+    state.postpone(job, 'no-index', nowMs + Math.max(newsMs, job.season ? INTERIM_RETRIES * retryMs : 0), reasons)
     log.warn({ job: job.name, flags: result.quality.flags, waitingFor: reasons }, 'nothing is sealed or sent')
     return { kind: 'no-index' }
   }
