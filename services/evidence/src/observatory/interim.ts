@@ -16,20 +16,24 @@ import type { Job } from './config.ts'
 import type { WorkDeps } from './outcome.ts'
 
 /** Strangers write feeds. One with an unknown reader must not stop the others: measuring it says what is wrong. */
-export function findDelaysSeconds(catalogue: Catalogue, feed: FeedSpec): number[] {
+function orNoDelay(list: () => number[]): number[] {
   try {
-    return listDelaysSeconds(catalogue, feed)
+    return list()
   } catch (error) {
     if (error instanceof NexusError) return [0]
     throw error
   }
 }
 
-/** How late the data of a feed can be, in seconds after a window. */
-export function listInterimDelays(catalogue: Catalogue, feed: FeedSpec): number[] {
-  const delays = findDelaysSeconds(catalogue, feed)
-  return holdsFirstAnswers(feed) ? [...delays, answerDueSeconds(catalogue, feed)] : delays
-}
+export const findDelaysSeconds = (catalogue: Catalogue, feed: FeedSpec): number[] =>
+  orNoDelay(() => listDelaysSeconds(catalogue, feed))
+
+/** Lists the ages at which an earlier window may first give evidence. */
+export const listInterimDelays = (catalogue: Catalogue, feed: FeedSpec): number[] =>
+  orNoDelay(() => [
+    ...listDelaysSeconds(catalogue, feed),
+    ...(holdsFirstAnswers(feed) ? [answerDueSeconds(catalogue, feed)] : []),
+  ])
 
 /** Returns the answer that pays most, and the latest of equal ones: operators who differ on one window may agree on the next. */
 const findHighest = (feed: FeedSpec, answers: readonly FirstAnswer[]): FirstAnswer | undefined =>

@@ -27,7 +27,7 @@ export interface FirstAnswer {
 export interface AnswerStore {
   /** Lists the answers of a season, earliest window first. */
   list(season: Season): FirstAnswer[]
-  /** @throws NexusError `first-answer-damaged` */
+  /** @throws NexusError `cannot-read` */
   read<T extends ObtainedInput>(season: Season, answer: FirstAnswer): T[]
   add(season: Season, answer: FirstAnswer, inputs: readonly ObtainedInput[]): Promise<void>
   /** Removes the answers of a season, once for each void pack. */
@@ -71,7 +71,7 @@ export function openAnswerStore(storeDir: string): AnswerStore {
         })
       } catch (cause) {
         const message = `the first answer in ${file} cannot be read. Restore it, or remove it to read the source again`
-        throw inputError('first-answer-damaged', message, { file }, cause)
+        throw inputError('cannot-read', message, { file }, cause)
       }
     },
     async add(season, answer, inputs) {
