@@ -75,6 +75,7 @@ export function openRainSeason(folder: string, sold: readonly SoldWindow[] = [CU
     ...{ clock, log, registry, onStep() {} },
     state: openState(openStore(':memory:', migrations)),
     transport: httpTransport(undefined),
+    readCap: async () => 4,
     config: {
       relayers: [],
       storeDir: observatory.storeDir,
