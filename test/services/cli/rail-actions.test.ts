@@ -78,6 +78,21 @@ describe('the ready-made proposals of a rail (long)', () => {
     expect(await refusal({ ...second, budget, version: 5, year: 2030 })).to.match(/"year.*nexus rail apply/)
   })
 
+  it('makes one proposal and one file for each removal', async () => {
+    const calls = railFile.founders.map(one => ({
+      contract: 'RailMembership',
+      function: 'remove',
+      args: [one, zeroHash],
+    }))
+    const words = ['--calls', await world.save('removals.json', calls), '--description', 'Gone', ...rail.of]
+    const { effects } = (await world.act(ana, 'rail', 'propose', ...words, '--out', world.file('gone.json'))).json()
+    expect(effects.files).to.deep.equal([world.file('gone.json'), world.file('gone-2.json')])
+    for (const [n, file] of effects.files.entries()) {
+      expect((await rail.proposal(effects.proposalIds[n])).calls).to.have.length(1)
+      await world.act(ana, 'rail', 'cancel', file)
+    }
+  })
+
   it('spends by its own votes, up to its budget', async () => {
     const words = await rail.pass('spend', '--to', builder.address, '--amount', '250 nxUSD')
     expect(words).to.deep.equal([`pay 250 nxUSD from the budget to ${builder.address}`])

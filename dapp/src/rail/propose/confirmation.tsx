@@ -2,6 +2,7 @@ import { checkAgain } from '@nexus/actions/check-again'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { needsCaution } from '@nexus/governance/effects/caution'
 import type { RailView } from '@nexus/governance/rail/read'
+import { separateCalls } from '@nexus/governance/rail/separate'
 import { railTreasury } from '@nexus/governance/treasury/rail'
 import { NexusError } from '@nexus/kit/errors'
 import { isRevert } from '@nexus/lib/errors'
@@ -43,15 +44,19 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
     return calls.map(call => ({ ...call, checkAgain: () => checkAgain([call]).catch(translate) }))
   }
   function result(logs: readonly Log[]) {
-    const [created] = parseEventLogs({ abi: railGovernorAbi, eventName: 'ProposalCreated', logs: [...logs] })
-    const id = created && `${created.args.proposalId}`
-    return id && <Proposed id={id} href={`#/proposal/${rail.id}/${id}`} treasury={railTreasury(suite, rail)} />
+    const created = parseEventLogs({ abi: railGovernorAbi, eventName: 'ProposalCreated', logs: [...logs] })
+    return created
+      .map(({ args }) => `${args.proposalId}`)
+      .map(id => (
+        <Proposed key={id} id={id} href={`#/proposal/${rail.id}/${id}`} treasury={railTreasury(suite, rail)} />
+      ))
   }
   return (
     <div className={needsCaution({ calls: content.calls, effects }) ? 'cautious' : ''}>
       <h1>{title}</h1>
       <Changes calls={content.calls} money={money} effects={effects} />
       <ProposedFile railId={rail.id} description={proposal.description} calls={content.calls} />
+      {separateCalls(proposal.calls).length > 1 && <p role="note">{say('confirm.separate')}</p>}
       {content.track === 'rail alone' ? (
         <p>{say('confirm.alone')}</p>
       ) : (

@@ -5,6 +5,7 @@ import { type ProposalPlan, planProposal } from '@nexus/governance/rail/calls'
 import { say } from '@nexus/governance/rail/messages'
 import { proposalIdOf } from '@nexus/governance/rail/proposal'
 import type { Rail } from '@nexus/governance/rail/read'
+import { separateCalls } from '@nexus/governance/rail/separate'
 import { checkRailPayments, railTreasury } from '@nexus/governance/treasury/rail'
 import { withLines } from '@nexus/kit/published-text'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -24,13 +25,15 @@ export interface Draft {
   action: DraftAction
   description: string
   again: boolean
+  /** It shows all calls, also if they become several proposals. */
   plan: ProposalPlan
 }
 
-/** Whether a proposal that is over had these very calls. */
+/** Whether a proposal that is over had these very calls, or one of the parts that they are split into. */
 async function wasProposed(network: ChainReader, rail: Rail, calls: readonly Call[]): Promise<boolean> {
   const keyOf = (some: readonly Call[]) => stringify(some.map(({ to, value, data }) => [to, value, data])).toLowerCase()
-  const same = (await railTreasury(network, rail).readVotes()).filter(vote => keyOf(vote.calls) === keyOf(calls))
+  const keys = separateCalls(calls).map(keyOf)
+  const same = (await railTreasury(network, rail).readVotes()).filter(vote => keys.includes(keyOf(vote.calls)))
   return (await Promise.all(same.map(async vote => vote.isExecuted || !(await vote.readIsOpen())))).includes(true)
 }
 
@@ -64,10 +67,11 @@ export async function readDraft(
 export async function planDraft(suite: Suite, draft: Draft, account: Address): Promise<readonly WordedCall[] | null> {
   const { action, description, again, plan } = draft
   const parameters = { manifest: suite.manifest, account, rail: plan.railId, description, again }
-  const { calls, proposal } = await prepareProposeToRail(suite.base, {
+  const { calls, proposals } = await prepareProposeToRail(suite.base, {
     ...parameters,
     ...(action.kind === 'calls' ? { calls: action.calls } : { action }),
   })
-  if (proposalIdOf({ calls: proposal.calls, description: plan.proposal.description }) !== plan.proposalId) return null
+  const proposed = proposals.flatMap(({ proposal }) => proposal.calls)
+  if (proposalIdOf({ calls: proposed, description: plan.proposal.description }) !== plan.proposalId) return null
   return calls.map(call => ({ ...call, sentence: say('proposeCall', { rail: `${plan.railId}` }) }))
 }

@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises'
+import path from 'node:path'
 import { hashReason } from '@nexus/actions/reasons'
 import { namePayments } from '@nexus/actions/twins'
 import { readCallsFile } from '@nexus/governance/calls-file'
@@ -48,7 +49,14 @@ function showProposing(plan: ProposalPlan, consenter?: string): Plan {
   }
 }
 
-/** Saves the proposal before it is sent, so that the same one can be sent again if the transaction is lost. */
+/** The second proposal of `out.json` goes to `out-2.json`. */
+function nameFile(out: string | undefined, { proposalId }: ProposalPlan, index: number): string {
+  if (out === undefined) return `proposal-${proposalId}.json`
+  const { dir, name, ext } = path.parse(out)
+  return index === 0 ? out : path.join(dir, `${name}-${index + 1}${ext}`)
+}
+
+/** Saves each proposal before it is sent, so that the same one can be sent again if the transaction is lost. */
 export async function planAndSave(
   { network, account }: Deps,
   rail: Rail,
@@ -57,16 +65,26 @@ export async function planAndSave(
 ): Promise<Plan> {
   const { client, manifest } = network
   const prepared = await hinted(() => prepareProposeToRail(client, { ...draft, rail: rail.id, manifest, account }))
-  const plan = showProposing(prepared, nameConsenter(manifest))
-  const file = out ?? `proposal-${prepared.proposalId}.json`
-  await checkReplaced(network, file, prepared.proposal, draft.again)
+  const saved = prepared.proposals.map((plan, n) => ({
+    ...showProposing(plan, nameConsenter(manifest)),
+    proposal: plan.proposal,
+    file: nameFile(out, plan, n),
+  }))
+  for (const { file, proposal } of saved) await checkReplaced(network, file, proposal, draft.again)
+  const files = saved.map(({ file }) => file)
+  const proposalIds = saved.map(({ proposal }) => proposal.proposalId)
+  const note = `These are ${saved.length} proposals, so that nobody stops the others by leaving. Each needs its own vote: ${files.join(', ')}`
   return {
-    ...plan,
-    effects: { ...plan.effects, file },
+    calls: prepared.calls,
+    text: [...saved.map(({ text }) => text), ...(saved.length > 1 ? [note] : [])].join('\n\n'),
+    effects: { ...saved[0]?.effects, file: files[0], proposalIds, files },
     ...(namePayments(prepared.proposal.calls).length > 0 && {
       after: () => warnOfLateTwins(railTreasury(network, rail), `${prepared.proposalId}`),
     }),
-    before: () => writeFile(file, `${JSON.stringify(proposalDocument(prepared.proposal), null, 2)}\n`),
+    async before() {
+      for (const { file, proposal } of saved)
+        await writeFile(file, `${JSON.stringify(proposalDocument(proposal), null, 2)}\n`)
+    },
   }
 }
 

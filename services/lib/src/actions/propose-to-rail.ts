@@ -7,8 +7,7 @@ import { parseCitations } from '@nexus/governance/citations'
 import { contractsOf } from '@nexus/governance/contracts'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { planAction, type RailActionErrorCode } from '@nexus/governance/rail/actions/plan'
-import type { ProposalPlan } from '@nexus/governance/rail/calls'
-import { planProposing } from '@nexus/governance/rail/declared/propose'
+import { type ProposingPlan, planProposing } from '@nexus/governance/rail/declared/propose'
 import type { Effects } from '@nexus/governance/rail/effects'
 import { resolveRail } from '@nexus/governance/rail/read'
 import { railTreasury } from '@nexus/governance/treasury/rail'
@@ -37,10 +36,13 @@ export interface ProposeToRailParameters extends WriteParameters, RailParameters
   again?: boolean | undefined
 }
 
-export type PrepareProposeToRailReturnType = ProposalPlan
+export type PrepareProposeToRailReturnType = ProposingPlan
 
 export interface ProposeToRailReturnType {
+  /** The first of `proposalIds`. */
   proposalId: bigint
+  /** Each removal and each disqualification is a proposal of its own. Anything else is one proposal. */
+  proposalIds: bigint[]
   transactions: SentCall[]
   /** Present if somebody has proposed the same payments at the same time. */
   warnings?: string[]
@@ -98,8 +100,9 @@ export async function proposeToRail<const Call extends CallInput>(
   parameters: ProposeToRailParameters & CheckedCalls<Call>,
 ): Promise<ProposeToRailReturnType> {
   const { pays, ...sent } = await sendAction(client, parameters, 'proposeToRail', async () => {
-    const { calls, proposalId, proposal } = await prepareProposeToRail<Call>(client, parameters)
-    return { proposalId, calls, pays: namePayments(proposal.calls).length > 0 }
+    const { calls, proposalId, proposal, proposals } = await prepareProposeToRail<Call>(client, parameters)
+    const proposalIds = proposals.map(one => one.proposalId)
+    return { proposalId, proposalIds, calls, pays: namePayments(proposal.calls).length > 0 }
   })
   if (!pays) return sent
   const warnings = await readLateWarnings(async () => {

@@ -29,8 +29,11 @@ export interface PassProposalParameters extends Omit<ProposeToRailParameters, 'd
 }
 
 export interface PassProposalReturnType {
+  /** The first of `proposalIds`. */
   proposalId: bigint
-  /** The execution, with its events. */
+  /** Each removal and each disqualification is a proposal of its own. Anything else is one proposal. */
+  proposalIds: bigint[]
+  /** The executions, with their events. */
   transactions: SentCall[]
 }
 
@@ -48,15 +51,27 @@ export async function passProposal<const Call extends CallInput>(
   parameters: PassProposalParameters & CheckedCalls<Call>,
 ): Promise<PassProposalReturnType> {
   const sender = await connectSender(client, parameters)
-  const { manifest, rail } = parameters
   if ([parameters.calls, parameters.action, parameters.proposalId].filter(one => one !== undefined).length !== 1)
     throw inputError('usage', 'pass one of `calls`, `action` and `proposalId`')
   const { members } = await getRail(client, parameters)
   const voters = parameters.voters ?? members.filter(({ votes }) => votes > 0n).map(({ account }) => account)
-  const proposalId = parameters.proposalId ?? (await propose(sender, parameters, voters))
-  const subject = { manifest, rail, proposalId, account: sender.account }
-  const read = () => getRailProposal(client, subject)
+  const { proposalId, proposalIds } =
+    parameters.proposalId === undefined
+      ? await propose(sender, parameters, voters)
+      : { proposalId: parameters.proposalId, proposalIds: [parameters.proposalId] }
+  const { manifest, rail } = parameters
+  const subjects = proposalIds.map(id => ({ manifest, rail, proposalId: id, account: sender.account }))
+  // The votes run side by side, so all are cast before the clock ends any of them.
+  for (const subject of subjects) await vote(client, sender, subject, voters)
+  const transactions: SentCall[] = []
+  for (const subject of subjects) transactions.push(...(await execute(client, sender, subject)))
+  return { proposalId, proposalIds, transactions }
+}
 
+type Subject = Pick<PassProposalParameters, 'manifest' | 'rail'> & Pick<Sender, 'account'> & { proposalId: bigint }
+
+async function vote(client: Client, sender: Sender, subject: Subject, voters: readonly Address[]): Promise<void> {
+  const read = () => getRailProposal(client, subject)
   await advanceClock(client, (await read()).votingStartsAt + 1)
   let proposal = await read()
   for (const voter of voters) {
@@ -66,12 +81,17 @@ export async function passProposal<const Call extends CallInput>(
     await actAs(sender, voter, account => voteOnRailProposal(client, { ...subject, account, support: 'for' }))
     proposal = await read()
   }
+}
+
+async function execute(client: Client, sender: Sender, subject: Subject): Promise<SentCall[]> {
+  const read = () => getRailProposal(client, subject)
+  const proposal = await read()
   if (proposal.state === 'active') await advanceClock(client, proposal.votingEndsAt + 1)
   if (proposal.state !== 'queued') await queueRailProposal(client, subject)
   const queued = await read()
   if (queued.needsConsent) await consent(sender, queued)
   if (queued.readyAt !== null) await advanceClock(client, queued.readyAt)
-  return { proposalId, ...(await executeRailProposal(client, { ...subject, again: true })) }
+  return (await executeRailProposal(client, { ...subject, again: true })).transactions
 }
 
 async function propose(sender: Sender, parameters: PassProposalParameters, [proposer]: readonly Address[]) {
@@ -82,10 +102,7 @@ async function propose(sender: Sender, parameters: PassProposalParameters, [prop
   await advanceClock(client, Number(timestamp) + 1)
   // The same calls can be proposed again only with another description.
   const { description = `${TEST_REASON} after block ${number}` } = parameters
-  const made = await actAs(sender, proposer, account =>
-    proposeToRail(client, { again: true, ...parameters, account, description }),
-  )
-  return made.proposalId
+  return actAs(sender, proposer, account => proposeToRail(client, { again: true, ...parameters, account, description }))
 }
 
 const hasVoted = ({ network }: Sender, { rail, proposalId }: RailProposalDescription, voter: Address) =>

@@ -3,7 +3,7 @@
 import { type ActionCall, type ActionContext, defineAction } from '@nexus/actions/action'
 import { type ActionField, addressesField, optionalField, reasonField } from '@nexus/actions/fields'
 import type { Sender } from '@nexus/actions/send-calls'
-import { NexusError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
 import { refusal } from '@nexus/kit/refusal'
 import type { Call } from '../../call.ts'
@@ -15,15 +15,37 @@ import { planAction } from '../actions/plan.ts'
 import { type ProposalDraft, type ProposalPlan, planProposal } from '../calls.ts'
 import { say } from '../messages.ts'
 import { resolveRail } from '../read.ts'
+import { separateCalls } from '../separate.ts'
 import { thresholdText, votesText } from '../votes-text.ts'
 import { checkCall, numberOf, railField, reword, senderOf } from './common.ts'
 
-/** @throws Refusal `would-revert`, `pays-token`, `repeated-payment`, and the errors of `planProposal` */
-export async function planProposing(
-  sender: Sender,
-  rail: Rail,
-  draft: ProposalDraft & { again?: boolean | undefined },
-): Promise<ProposalPlan & { calls: [ActionCall] }> {
+type Draft = ProposalDraft & { again?: boolean | undefined }
+
+/** The proposals that a draft becomes. All other fields but `calls` are those of the first. */
+export interface ProposingPlan extends Omit<ProposalPlan, 'calls'> {
+  /** One for each proposal. */
+  calls: [ActionCall, ...ActionCall[]]
+  /** Each removal and each disqualification is a proposal of its own. Any other draft is one proposal. */
+  proposals: ProposalPlan[]
+}
+
+/** @throws Refusal `would-revert`, `pays-token`, `repeated-payment`; NexusError `bad-calls`, and the errors of `planProposal` */
+export async function planProposing(sender: Sender, rail: Rail, draft: Draft): Promise<ProposingPlan> {
+  const [head, ...tail] = separateCalls(draft.calls)
+  if (tail.length > 0 && draft.effects)
+    throw inputError(
+      'bad-calls',
+      'each removal and each disqualification is a proposal of its own, and the declared effects are those of all: propose one at a time, or declare no effects',
+    )
+  const plan = (calls: readonly Call[]) => planOne(sender, rail, { ...draft, calls })
+  const [first, ...others] = await Promise.all([plan(head), ...tail.map(plan)])
+  const proposals = [first, ...others]
+  if (new Set(proposals.map(one => one.proposalId)).size < proposals.length)
+    throw inputError('bad-calls', 'the calls have the same removal or disqualification twice: take one out')
+  return { ...first, calls: [first.calls[0], ...others.flatMap(one => one.calls)], proposals }
+}
+
+async function planOne(sender: Sender, rail: Rail, draft: Draft): Promise<ProposalPlan & { calls: [ActionCall] }> {
   const { network: chain, account } = sender
   const description = await checkRailPayments({ chain, account: account.address }, rail, draft)
   const plan = await planProposal(chain, rail, account.address, { ...draft, description })
@@ -63,8 +85,8 @@ async function planWith(
   const rail = await resolveRail(context.chain, input.rail)
   const description = withDiscussion(input.description, input.discussion)
   const draft = { calls: await planCalls(sender, rail, description), description, aepIds: [], effects: null }
-  const { calls, proposalId } = await planProposing(sender, rail, { ...draft, again: input.again })
-  return { calls, effects: { rail: rail.id, proposalId } }
+  const { calls, proposalId, proposals } = await planProposing(sender, rail, { ...draft, again: input.again })
+  return { calls, effects: { rail: rail.id, proposalId, proposalIds: proposals.map(one => one.proposalId) } }
 }
 
 const callsField: ActionField = {
