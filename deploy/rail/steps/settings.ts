@@ -8,6 +8,7 @@ import { contractsOf } from '@nexus/governance/contracts'
 import { PREMIUM_FEE } from '@nexus/governance/rail/budget'
 import { type RailView, readContent } from '@nexus/governance/rail/read'
 import { maxSafeThresholdOf } from '@nexus/governance/rail/threshold'
+import { MIN_SUPER_QUORUM_PERCENT } from '@nexus/governance/rail/terms'
 import { durationText } from '@nexus/kit/time'
 import { isAddressEqual, slice, zeroAddress } from 'viem'
 import { readPath } from '../../apply/overlay.ts'
@@ -20,6 +21,7 @@ import type { RailWorld } from '../world.ts'
 import { checkFileGuardian } from './round.ts'
 
 export const FEE = 'premiumFeePercent'
+const SUPER_QUORUM = 'voting.superQuorumPercent'
 const GUARDIAN = 'voting.guardian'
 const THRESHOLD = 'voting.proposalThreshold'
 
@@ -71,7 +73,7 @@ function listSettings(world: RailWorld, rail: RailView): Setting[] {
       'updateQuorumNumerator',
     ),
     setting(
-      'voting.superQuorumPercent',
+      SUPER_QUORUM,
       'super quorum',
       percent,
       now.superQuorumPercent,
@@ -209,6 +211,11 @@ async function planSetting(
   if (last)
     return warning(
       `the members set the ${name} to ${present} by proposal ${last.number}, and apply does not undo that: correct ${field}, or propose ${wanted} by a single command`,
+    )
+  const lowestPercent = Math.min(MIN_SUPER_QUORUM_PERCENT, rail.settings.superQuorumPercent)
+  if (field === SUPER_QUORUM && world.terms.voting.superQuorumPercent < lowestPercent)
+    return warning(
+      `${field} is not proposed: with ${wanted}, those who vote first could pass what the majority rejects. Set it to at least ${MIN_SUPER_QUORUM_PERCENT}`,
     )
   if (field === THRESHOLD && rail.settings.isEarlierGovernor) {
     const max = maxSafeThresholdOf(rail)

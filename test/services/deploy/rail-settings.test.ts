@@ -1,7 +1,12 @@
-import { existsSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
+import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { railsOf } from '@nexus/governance/contracts'
+import { openRailCall, parseRailTerms } from '@nexus/governance/rail/terms'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { DAY, HOUR, type RailsWorld, startRails, UNIT } from '../cli/rail-world.ts'
+import { zeroHash } from 'viem'
+import { DAY, HOUR, type RailsWorld, railFile, startRails, UNIT } from '../cli/rail-world.ts'
+import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { ana, ben, cleo, createClerk, townFile } from './rail-clerk.ts'
 
 const { seats, sponsor: guardian } = accounts
@@ -37,6 +42,9 @@ describe("a rail's settings, from a file of version 2 (long)", () => {
   after(() => world?.stop())
 
   it('opens by one decision of the seats, and then needs no vote', async () => {
+    await world.save('rail.json', { ...townFile, voting: { ...townFile.voting, superQuorumPercent: 50 } })
+    expect((await clerk.tryApply()).error().message).to.include('set it to at least 51')
+    await edit({})
     await clerk.apply()
     await decide('opening')
     const { left } = await clerk.apply()
@@ -122,5 +130,32 @@ describe("a rail's settings, from a file of version 2 (long)", () => {
   it('takes a new name for a mistake, and not for a second rail', async () => {
     await edit({ name: 'River City' })
     expect((await clerk.tryApply()).error().message).to.include('"River Town" cannot change')
+  })
+})
+
+describe('a rail that was opened with a super quorum of 40 % (long)', () => {
+  let world: RecordsWorld
+  before(async () => {
+    world = await startRecords({ start: '2018-01-01T00:00:00Z' })
+  })
+  after(() => world?.stop())
+
+  it('would be refused today, but takes its file, which cannot lower that further', async () => {
+    const votingAt = (percent: number) => ({ ...railFile.voting, quorumPercent: percent, superQuorumPercent: percent })
+    const page = { charterHash: zeroHash.replace(/0$/, '1'), leastLevel: 1, voteUnit: '10000' }
+    const terms = { ...railFile, version: 1, voting: votingAt(40), page }
+    const factory = { address: railsOf(world.manifest).factory, abi: railFactoryAbi }
+    expect(() => openRailCall(factory.address, terms)).to.throw('set it to at least 51')
+    await world.rpc.send(accounts.governor, { ...factory, functionName: 'openRail', args: [parseRailTerms(terms)] })
+    await world.clock.moveBy(1)
+
+    const clerk = createClerk(world)
+    const write = (percent: number) =>
+      writeFileSync(world.file('rail.json'), JSON.stringify({ ...townFile, voting: votingAt(percent) }))
+    writeFileSync(world.file('charter.md'), 'Each ward has one vote.')
+    write(40)
+    expect((await clerk.apply()).left).to.deep.include({ rail: 1, warnings: [] })
+    write(30)
+    expect((await clerk.plan()).warnings.join()).to.include('voting.superQuorumPercent is not proposed')
   })
 })

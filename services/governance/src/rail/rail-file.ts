@@ -18,7 +18,7 @@ import type { Budget } from './actions/action.ts'
 import { hasBudgets } from './budget.ts'
 import { listUnmarked, publicSchema } from './file/private-texts.ts'
 import { findRail } from './read.ts'
-import { firstVersionSchema, parseRailTerms } from './terms.ts'
+import { firstVersionSchema, parseRailTerms, requireMajority } from './terms.ts'
 
 export const MAX_PERIOD_DAYS = 3_660
 const MAX_BUDGET_ASSETS = 2n ** 96n - 1n
@@ -131,13 +131,17 @@ export async function planRailOpening(network: GovernedNetwork, json: unknown, d
 
 type OpeningTerms = ReturnType<typeof parseRailTerms>
 
-export const openingCall = ({ manifest }: GovernedNetwork, terms: OpeningTerms, budget: Budget): PlannedCall => ({
-  label: 'open the rail',
-  address: railsOf(manifest).factory,
-  abi: railFactoryAbi,
-  functionName: 'openRailWithBudget',
-  args: [terms, budget],
-})
+/** @throws NexusError `bad-terms` if the super quorum is no majority */
+export function openingCall({ manifest }: GovernedNetwork, terms: OpeningTerms, budget: Budget): PlannedCall {
+  requireMajority(terms)
+  return {
+    label: 'open the rail',
+    address: railsOf(manifest).factory,
+    abi: railFactoryAbi,
+    functionName: 'openRailWithBudget',
+    args: [terms, budget],
+  }
+}
 
 export const openWithBudgetCall = (network: GovernedNetwork, terms: OpeningTerms, budget: Budget): Call =>
   encodeCall(openingCall(network, terms, budget))

@@ -57,9 +57,22 @@ export const firstVersionSchema = z.strictObject({
 const bad = (what: string) => inputError('bad-terms', `terms: ${what}`)
 const hashOf = (text: string): Hex => keccak256(stringToHex(text))
 
+/** With a lower super quorum, the side that votes first can pass what the majority rejects. */
+export const MIN_SUPER_QUORUM_PERCENT = 51
+
+/** Checks the terms of a rail that is about to be opened. The file of an open rail may state less. @throws NexusError `bad-terms` */
+export function requireMajority({ voting }: { voting: { superQuorumPercent: number } }): void {
+  if (voting.superQuorumPercent < MIN_SUPER_QUORUM_PERCENT)
+    throw bad(
+      `voting.superQuorumPercent is ${voting.superQuorumPercent}, so those who vote first could pass what the majority rejects: set it to at least ${MIN_SUPER_QUORUM_PERCENT}`,
+    )
+}
+
 /** The call by which the NVM opens a rail without a budget. @throws NexusError `bad-terms` with the place of what is wrong */
 export function openRailCall(factory: Address, json: unknown): Call {
-  const data = encodeFunctionData({ abi: railFactoryAbi, functionName: 'openRail', args: [parseRailTerms(json)] })
+  const terms = parseRailTerms(json)
+  requireMajority(terms)
+  const data = encodeFunctionData({ abi: railFactoryAbi, functionName: 'openRail', args: [terms] })
   return { to: factory, value: 0n, data }
 }
 
