@@ -138,7 +138,8 @@ describe('the page for donors, and for those who set up gates and pictures (long
 
   it('finds an indexed attestation on an old chain without logs, also one that the SDK has made', async () => {
     const { wallet, manifest, gate } = world
-    const sent = await attestPerson(wallet, { manifest, gate, recipient: addressOf(DIA), person: '1045' })
+    const account = addressOf(ADMIN).toLowerCase() // as `eth_accounts` returns it
+    const sent = await attestPerson(wallet, { manifest, gate, account, recipient: addressOf(DIA), person: '1045' })
     expect(sent.isIndexed).to.equal(true)
     await world.act(ADMIN, 'attest', gate, addressOf(ANA), '--person', '1042', '--no-index')
     await world.beginDonations()

@@ -3,7 +3,7 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { revertDataOf } from '@nexus/runtime/rpc/failures'
-import type { Abi, Address, Hex } from 'viem'
+import { type Abi, type Address, type Hex, isAddressEqual } from 'viem'
 import { attestationsAbi, type Gate, readGate } from './gate.ts'
 import { roundsOn } from './network.ts'
 import { readTerms } from './terms.ts'
@@ -28,7 +28,7 @@ export const findGate = (network: Readable, address: Address): Promise<Gate> =>
 /** Reads a gate for which `account` attests. @throws NexusError `no-such-gate`, `not-attester` */
 export async function readOwnGate(network: Readable, address: Address, account: Address): Promise<Gate> {
   const gate = await findGate(network, address)
-  if (account === gate.attester) return gate
+  if (isAddressEqual(account, gate.attester)) return gate
   throw inputError(
     'not-attester',
     `this identity check accepts only attestations by ${gate.attester}, and you sign as ${account}: use the key of the attester`,
