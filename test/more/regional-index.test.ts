@@ -48,6 +48,8 @@ describe('a regional drought index', () => {
     const { status, stdout } = reader.type('nexus pool buy drought --offer 0 --amount "1200 nxUSD" --yes')
     expect(stdout).to.include('a rail has not joined its index')
     expect(status).to.equal(2)
+    expect(reader.read('applied.txt')).to.include('once every member has joined its index, the clerk applies again')
+    expect(reader.read('region/proposals/1.json')).to.include('endorse the pool').and.not.include('put 5000 nxUSD')
   })
 
   it('pays what is certain with one member silent, although another has left since the sale', async () => {

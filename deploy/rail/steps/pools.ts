@@ -21,6 +21,7 @@ import { listUnmetProjects } from '../projects.ts'
 import { amountAt, findExecuted, listTreasuryCalls } from '../state.ts'
 import { callsOf, type RailItem } from '../step.ts'
 import type { RailWorld } from '../world.ts'
+import { holdCapital } from './indices.ts'
 import { FEE, findDisabling, plannedFeeBps } from './settings.ts'
 
 const PPM_PER_PERCENT = 10_000
@@ -75,12 +76,13 @@ async function planPool(world: RailWorld, pool: RailPool): Promise<RailItem[]> {
   )
   const warnings = risks.warnings.map(text => warning(`${name}: ${text}`))
   if (risks.neverPays && !poolId) return [...warnings, warning(`${name}: apply opens no pool that can never pay`)]
+  const capital = await planUsableCapital(world, pool)
   const isByHand = isEndorsed && !proposals.some(one => one.state === 'executed' && findMotion(one, key))
   return [
     ...warnings,
     ...(poolId ? await listWaits(world, pool, poolId) : await planOpening(world, pool)),
     ...(isByHand ? [] : [endorsement(world, pool)]),
-    ...(await planUsableCapital(world, pool)),
+    ...(await Promise.all(capital.map(item => (item.kind === 'motion' ? holdCapital(world, pool, item) : item)))),
     ...planSubsidies(world, pool),
   ]
 }
