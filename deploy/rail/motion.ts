@@ -26,6 +26,8 @@ export interface Motion extends StatedMotion {
   after?: readonly string[] | undefined
   /** It shares a proposal only with motions of this group. */
   alone?: string | undefined
+  /** An outsider can make its calls revert, so it shares no proposal with motions that are safe without it. */
+  canBeStopped?: boolean | undefined
   /** Nobody gains by an early vote, so it joins a later one that is in time. */
   canWait?: boolean | undefined
   /** Its step found a difference on chain, so it is due although its key was executed before. */

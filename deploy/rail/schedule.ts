@@ -159,17 +159,25 @@ function bundle(dated: readonly Dated[], seconds: VoteSeconds): Vote[] {
     return { motion, proposeAt: later.length > 0 ? Math.min(...later) : proposeAt }
   })
   return [...Map.groupBy(moved, ({ motion, proposeAt }) => `${proposeAt} ${motion.alone}`).values()]
+    .flatMap(splitStoppable)
     .flatMap(group => splitUrgent(group, seconds))
     .map(group => toVote(group, seconds))
     .sort((a, b) => a.proposeAt - b.proposeAt)
+}
+
+const needs = (some: Dated[], others: Dated[]): boolean =>
+  some.some(({ motion }) => others.some(other => motion.requires?.includes(other.motion.key)))
+
+/** One call that reverts stops the whole proposal. So what an outsider can stop gets its own vote, at the same time. */
+function splitStoppable(group: Dated[]): Dated[][] {
+  const own = group.filter(one => one.motion.canBeStopped && !needs([one], group) && !needs(group, [one]))
+  return [group.filter(one => !own.includes(one)), ...own.map(one => [one])].filter(part => part.length > 0)
 }
 
 /** One call that needs consent makes the whole proposal wait for it. What would then be late gets its own vote. */
 function splitUrgent(group: Dated[], seconds: VoteSeconds): Dated[][] {
   const slow = group.filter(({ motion }) => motion.needsConsent)
   const quick = group.filter(one => !slow.includes(one))
-  const needs = (some: Dated[], others: Dated[]) =>
-    some.some(({ motion }) => others.some(other => motion.requires?.includes(other.motion.key)))
   const isUrgent = quick.some(({ motion, proposeAt }) => !hasRoom(proposeAt, motion, seconds))
   return slow.length > 0 && isUrgent && !needs(quick, slow) && !needs(slow, quick) ? [quick, slow] : [group]
 }

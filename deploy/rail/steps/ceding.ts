@@ -72,6 +72,8 @@ async function planTreaty(world: RailWorld, pool: RailPool, ceding: Ceding): Pro
       kind: 'motion',
       key: motionKey('cede', name, year),
       text: `cede the rail's loss on ${name} ${year} above ${ceding.above} to ${ceding.to}${ceding.maxPremiumPercent ? `, for at most ${ceding.maxPremiumPercent} %` : ''}`,
+      // During the vote, the layer's seller can end its pool, and anybody can buy the rest of it.
+      canBeStopped: true,
       needsConsent: true,
       notBefore: salesEndAt,
       deadline: salesEndAt + ceding.days * DAY,

@@ -95,14 +95,15 @@ export async function passVotes(world: City): Promise<void> {
   expect([...new Set(await awaitVotes(world))].join(), 'the end of the proposals').to.equal('executed')
 }
 
-/** The clerk hears that her proposal has failed. @returns the command that apply then prints */
-export async function hearOfFailure(world: City): Promise<string> {
+/** The clerk hears that her proposals have failed. @returns the commands that apply then prints */
+export async function hearOfFailure(world: City): Promise<string[]> {
   await hear(world, world.clerks.city, 'rail.failed')
   const { warnings } = await applyRail(world)
-  return /ask again: nexus (.+)/.exec(warnings.join('\n'))?.[1] ?? expect.fail(`apply names no way on: ${warnings}`)
+  const commands = warnings.flatMap(warning => /ask again: nexus (.+)/.exec(warning)?.[1] ?? [])
+  return commands.length > 0 ? commands : expect.fail(`apply names no way on: ${warnings}`)
 }
 
-export async function proposeAndPass(world: City, command: string): Promise<void> {
-  await run(world, `${command} --yes`, world.clerks.city)
+export async function proposeAndPass(world: City, ...commands: string[]): Promise<void> {
+  for (const command of commands) await run(world, `${command} --yes`, world.clerks.city)
   await passVotes(world)
 }

@@ -44,16 +44,16 @@ async function overcomeGuardian(world: City): Promise<void> {
   for (const topic of ['rail.guard', 'rail.object'])
     habits.set(topic, async letter => letter.to === 'guardian' && doDuty(world, letter))
   delays.set('guardian', () => 6)
-  expect(await awaitVotes(world)).to.deep.equal(['cancelled'])
+  expect([...new Set(await awaitVotes(world))]).to.deep.equal(['cancelled'])
   const again = await hearOfFailure(world)
   const guardian = network.addressIn('admin')
   network.write('guardian.json', [{ contract: 'RailGovernor', function: 'setProposalGuardian', args: [guardian] }])
   await proposeAndPass(world, 'rail propose --rail 1 --calls guardian.json --description "It blocks everything"')
   for (const topic of ['rail.guard', 'rail.object']) habits.delete(topic)
-  await proposeAndPass(world, again)
+  await proposeAndPass(world, ...again)
 }
 
-/** When the council is back, the layer is no longer on sale. The same proposal had credits and dividend. */
+/** When the council is back, the layer is no longer on sale. Credits and dividend are asked for again. */
 async function goWithoutLayer(world: City, year: number): Promise<void> {
   const { schedule, losses } = world
   const { payout, earned } = computeSeason(schedule, year).offeredLayer
@@ -70,8 +70,8 @@ export async function voteAfterSales(world: City, year: number): Promise<void> {
   if (!meet(world, 'late-council') && !meet(world, 'absent-council')) return passVotes(world)
   const { absent } = council
   council.absent = new Set(['clerk', 'mayor', 'deputy', 'successor'].filter(who => who !== world.clerks.city))
-  expect(await awaitVotes(world)).to.deep.equal(['defeated'])
+  expect([...new Set(await awaitVotes(world))]).to.deep.equal(['defeated'])
   council.absent = absent
   if (meet(world, 'absent-council')) await goWithoutLayer(world, year)
-  await proposeAndPass(world, await hearOfFailure(world))
+  await proposeAndPass(world, ...(await hearOfFailure(world)))
 }

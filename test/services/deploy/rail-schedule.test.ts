@@ -62,6 +62,13 @@ describe("the votes of a rail's file", () => {
     expect(run(motions)).to.deep.equal(['0: a b', '0: m', '4: c'])
   })
 
+  it('keep what an outsider can stop from all that is safe without it', () => {
+    const layer = (key: string, more = {}) => motion(key, { canBeStopped: true, notBefore: 5, ...more })
+    const credits = motion('credits', { canWait: true })
+    expect(run([layer('x'), layer('y'), credits])).to.deep.equal(['5: credits', '5: x', '5: y'])
+    expect(run([motion('a', { notBefore: 5 }), layer('x', { requires: ['a'] })])).to.deep.equal(['5: a x'])
+  })
+
   it('ask again after a defeat if a list outside the file has changed, and only then', () => {
     const defeated = earlier('defeated', ['a', 'b'])
     expect(run([a, { ...b, isOutsideFile: true }], defeated)).to.deep.equal(['a failed', 'b failed'])
