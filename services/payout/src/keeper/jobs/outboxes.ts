@@ -13,7 +13,7 @@ import { parseEther } from 'viem'
 import { watchNewAnchors } from '../feeds/new-anchors.ts'
 import { EVERY_ANCHOR } from '../feeds/windows.ts'
 import type { MirrorSettings } from '../mirror-settings.ts'
-import { acceptedOf, countWindows, listBridgeFees, noteBridgeFee, periodsOf } from '../mirrors/tables.ts'
+import { acceptedOf, countWindows, dateBridgeFees, listBridgeFees, noteBridgeFee, periodsOf } from '../mirrors/tables.ts'
 import {
   EVERY_PASS,
   eventsOf,
@@ -78,8 +78,10 @@ export function createOutboxJobs(deps: OutboxesDeps): Job[] {
     return now !== before
   }
   /** A task outlives its mirror in the configuration. */
-  const planWith = (task: 'planPacks' | 'planUrgent') => async (id: string, view: View) =>
-    (await mirrors.get(id)?.[task](view)) ?? {}
+  const planWith = (task: 'planPacks' | 'planUrgent') => async (id: string, view: View) => {
+    dateBridgeFees(store, id as Hex, view.head.timestamp) // the settings have checked it
+    return (await mirrors.get(id)?.[task](view)) ?? {}
+  }
   const unplanned = [...outboxes]
   const rulings = eventsOf(evidenceRegistryAbi, 'AepUpheld', 'AepVoided')
 

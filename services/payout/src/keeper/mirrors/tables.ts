@@ -47,12 +47,24 @@ export function noteBridgeFee(
   )
 }
 
-/** Lists the fees of the last 24 hours, with those of calls that are under way. */
+/** Dates the fees of the steps that were submitted since the last plan. A fee is paid when its call is mined, which can be hours later. */
+export const dateBridgeFees = (store: Store, outbox: Hex, now: number): void =>
+  void store.run(
+    `UPDATE bridge_fees SET at = ? WHERE outbox = ? AND key IN (SELECT key FROM steps WHERE state = 'submitted')`,
+    now,
+    outbox,
+  )
+
+/**
+ * Lists the fees of the last 24 hours, with those of calls that are under way. A dropped call counts while its transaction has no
+ * receipt: the sender also drops a call that the outbox refuses because that very transaction has just been mined.
+ */
 export const listBridgeFees = (store: Store, outbox: Hex, now: number): { aepId: Hex; wei: bigint }[] =>
   store
     .all<{ aep_id: Hex; wei: string }>(
       `SELECT aep_id, wei FROM bridge_fees JOIN calls USING (key)
-       WHERE outbox = ? AND (state IN ('queued', 'sent') OR (success = 1 AND at > ?))`,
+       WHERE outbox = ? AND (state IN ('queued', 'sent') OR (at > ? AND
+         coalesce(success, key IN (SELECT key FROM attempts WHERE settled = 0))))`,
       outbox,
       now - DAY,
     )
