@@ -1,6 +1,7 @@
 /** The decision of the NVM that founds a rail. Somebody without a seat can prepare it, and send a seat its link. */
-import { MIN_SUPER_QUORUM_PERCENT } from '@nexus/governance/rail/terms'
+
 import { feeSchema, MAX_PERIOD_DAYS } from '@nexus/governance/rail/rail-file'
+import { MIN_SUPER_QUORUM_PERCENT } from '@nexus/governance/rail/terms'
 import { DAY, HOUR } from '@nexus/kit/time'
 import { useState } from 'react'
 import { Markdown } from '../actions/markdown.tsx'
@@ -149,7 +150,14 @@ function TermsForm() {
       <details>
         <summary>{words.say('found.more')}</summary>
         <Field {...whole} label={words.say('found.notice')} name="notice" max={720} defaultValue={1} />
-        <Field {...whole} label={words.say('found.early')} name="early" min={MIN_SUPER_QUORUM_PERCENT} max={100} defaultValue={80}>
+        <Field
+          {...whole}
+          label={words.say('found.early')}
+          name="early"
+          min={MIN_SUPER_QUORUM_PERCENT}
+          max={100}
+          defaultValue={80}
+        >
           %
         </Field>
         <Field {...whole} label={words.say('found.delay')} name="delay" max={30} defaultValue={1} />

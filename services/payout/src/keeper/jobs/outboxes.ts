@@ -13,7 +13,14 @@ import { parseEther } from 'viem'
 import { watchNewAnchors } from '../feeds/new-anchors.ts'
 import { EVERY_ANCHOR } from '../feeds/windows.ts'
 import type { MirrorSettings } from '../mirror-settings.ts'
-import { acceptedOf, countWindows, dateBridgeFees, listBridgeFees, noteBridgeFee, periodsOf } from '../mirrors/tables.ts'
+import {
+  acceptedOf,
+  countWindows,
+  dateBridgeFees,
+  listBridgeFees,
+  noteBridgeFee,
+  periodsOf,
+} from '../mirrors/tables.ts'
 import {
   EVERY_PASS,
   eventsOf,
