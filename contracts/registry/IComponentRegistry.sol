@@ -221,8 +221,8 @@ interface IComponentRegistry {
     function linkFeed(bytes calldata specification) external returns (FeedId feedId, ComponentId componentId);
 
     /// @notice Stops the evidence of these published feeds until they are resumed. Restricted. Operators then sign no
-    /// report of them, at any level, so their open covers are refunded at their reporting deadlines. Anchored evidence
-    /// stays as it is.
+    /// report of them, at any level, so their open covers are refunded at their reporting deadlines, unless a fallback
+    /// decides. Anchored evidence stays as it is.
     /// @dev Each feed is also capped at level 1 in `registry`, so that no report of a higher level can be sent there,
     /// whenever it was signed. A feed that is stopped already is skipped.
     function stopFeeds(FeedId[] calldata feedIds, bytes32 reasonHash) external;

@@ -10,7 +10,7 @@ export const totalText = ({ count, asset, openAssets }: CoverTotal): string =>
   `${count === 1 ? '1 cover insures' : `${count} covers insure`} ${amountText(openAssets, asset)}`
 
 export const refundText = (total: CoverTotal): string =>
-  `${totalText(total)}. Premiums of ${amountText(total.premiumAssets, total.asset)} are refunded, instead of any payout`
+  `${totalText(total)}. Premiums of ${amountText(total.premiumAssets, total.asset)} are refunded, instead of any payout, unless a fallback decides`
 
 export const totalRows = ({ totals }: Exposure): Row[] =>
   totals.length === 0 ? [['open covers', 'none']] : totals.map(total => ['open covers', totalText(total)])

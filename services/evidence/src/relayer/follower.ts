@@ -13,7 +13,7 @@ export const relayerFollower: Follower<RelayerConfig> = {
     outboxes: listOutboxes(manifest),
   }),
   replaceable: ['coverPools', 'components'],
-  essential: ['coverPools'],
+  essential: ['coverPools', 'components'],
   uses: 'peers',
   keepsManifest: true,
   listConfigured: async ({ operator, peers }) => [await addressIn(operator), ...peers.map(peer => peer.operator)],

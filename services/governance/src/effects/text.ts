@@ -71,7 +71,7 @@ export const effectTexts = {
   competes:
     'Other open proposals want {amount} of the same money, the oldest being proposal {proposal}. The rail can spend only {available}, so not all of them can be paid.',
   'refunds-covers':
-    'Open covers can be left without evidence by this: {count}. Their premiums of {premium} would be refunded, instead of up to {amount} being paid.',
+    'Open covers can be left without evidence by this: {count}. Their premiums of {premium} would be refunded, instead of up to {amount} being paid. A cover with a fallback is decided by that instead.',
   'covers-unread':
     'The open covers could not be read, so it is not known which of them this leaves without evidence. Try again before you vote.',
   'too-many': 'More changes are not shown: {count}.',

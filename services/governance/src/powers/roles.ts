@@ -160,7 +160,7 @@ export const roles = [
   {
     id: 11n,
     name: 'RULING',
-    may: 'void one disputed report for each window of a feed, uphold disputed evidence, extend a dispute once; overrule a panel’s finding before it takes bonds; stop the evidence of feeds, so that their open covers are refunded, and resume it',
+    may: 'void one disputed report for each window of a feed, uphold disputed evidence, extend a dispute once; overrule a panel’s finding before it takes bonds; stop the evidence of feeds without a case or an end, so that their open covers are refunded or decided by a fallback, and resume it',
     mayNever:
       'void what a quorum signs again, unless a drawn panel left it undecided; make a void pack pay; choose who is drawn',
     functions: {
