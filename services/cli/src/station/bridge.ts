@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { gateway } from '@nexus/edge-bridge/role'
 import { acceptDevices, addDevice, addLogins, bridgeFiles, type NewBridge, writeBridge } from '@nexus/edge-bridge/setup'
 import { STICK_FOLDER } from '@nexus/edge-bridge/uplinks/stick-files'
 import type { Hex } from '@nexus/kit/canonical'
