@@ -1,5 +1,5 @@
 /** A user's folder as one file: the zip form of packs, compressed with Zstandard. */
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
@@ -42,8 +42,8 @@ export function packFolder(folder: string, archive: string): void {
 }
 
 /**
- * Every file keeps its bytes, except the bridge's configuration: it names the vault by an absolute path. The paths in databases stay,
- * since the services follow a moved journal or store by themselves.
+ * Every file keeps its bytes, except those that name the bridge's vault or a source's file by an absolute path. The paths in databases
+ * stay, since the services follow a moved journal or store by themselves.
  */
 export function unpackFolder(archive: string, folder: string): void {
   const files = unzipPack(new Uint8Array(zstdDecompressSync(readFileSync(archive))))
@@ -56,4 +56,8 @@ export function unpackFolder(archive: string, folder: string): void {
   }
   const bridge = path.join(folder, 'node/payments/bridge.json')
   if (existsSync(bridge)) writeFileSync(bridge, readFileSync(bridge, 'utf8').replaceAll(index.folder, folder))
+  for (const name of globSync(['network.json', 'node/*/{relayer,observatory}.json'], { cwd: folder })) {
+    const file = path.join(folder, name)
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(`"path": "${index.folder}`, `"path": "${folder}`))
+  }
 }

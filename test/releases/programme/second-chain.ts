@@ -50,6 +50,7 @@ export async function openSecondChain(folder: string) {
 
   return {
     mine,
+    request: chain.request,
     stop: chain.stop,
     /** @returns the fields of a mirror in the network file that describe the chain and the bridge */
     async deployBridge() {
