@@ -1,13 +1,19 @@
+import { refusalWords } from '@nexus/lib/revert-messages'
+import { say } from '@nexus/lib/reverts/messages'
+import { raceErrors } from '@nexus/lib/reverts/races'
 import { expect } from 'chai'
 import { type Abi, encodeErrorResult, type Hex, parseAbi, toHex } from 'viem'
 import { listContractErrors } from '../../dapp/contract-errors.ts'
-import { raceErrors } from '../../dapp/src/wallet/refusals/races.ts'
 import { readMessages } from './support/messages.ts'
 
 // By its URL, because the types of the pages need a browser's.
 const { writeReason } = await import(new URL('../../dapp/src/wallet/refusals/reason.ts', import.meta.url).href)
 
-const FOLDER = 'wallet/refusals/words'
+const LANGUAGES = ['en', 'es', 'fr', 'sw', 'ar']
+const readTexts = (language: string) => ({
+  ...readMessages('wallet/refusals/words', language),
+  ...(language !== 'en' && readMessages('actions/words/reverts', language)),
+})
 /** 15 June 2030, at noon in UTC. */
 const NOON = 1_907_755_200n
 const USD = { symbol: 'USD', decimals: 6 }
@@ -19,7 +25,7 @@ describe("the reason of a contract's refusal", () => {
   })
 
   async function reasonOf(refusal: object, language = 'en', findUnit = async (): Promise<unknown> => USD) {
-    const deps = { errors, texts: readMessages(FOLDER, language), locale: `${language}-u-nu-latn`, findUnit }
+    const deps = { errors, texts: readTexts(language), locale: `${language}-u-nu-latn`, findUnit }
     return `${await writeReason(deps, refusal)}`.replace(/[\u2068\u2069]/g, '').replaceAll('\u00a0', ' ')
   }
   const revert = (signature: string, ...args: unknown[]): { data: Hex } => ({
@@ -27,13 +33,13 @@ describe("the reason of a contract's refusal", () => {
   })
 
   it('has words in each language, with every value filled in, for errors that the contracts have', async () => {
-    const names = Object.keys(readMessages(FOLDER, 'en')).filter(key => /^[A-Z]\w+$/.test(key))
+    const names = Object.keys(say.texts).filter(key => /^[A-Z]\w+$/.test(key))
     expect(names).to.have.length.above(20)
     for (const name of names) {
       const items = errors.flatMap(item => (item.type === 'error' && item.name === name ? item : []))
       expect(items, name).not.to.deep.equal([])
       for (const { inputs } of items)
-        for (const language of ['en', 'es', 'fr', 'sw', 'ar']) {
+        for (const language of LANGUAGES) {
           const reason = await reasonOf({ name, args: inputs.map(() => `${NOON}`) }, language)
           expect(reason, `${name} in ${language}`).not.to.match(new RegExp(`[{}]|${name}|${NOON}`))
         }
@@ -61,12 +67,29 @@ describe("the reason of a contract's refusal", () => {
     for (const name of new Set([...byName, ...others, ...raceErrors])) {
       const item = errors.find(one => one.type === 'error' && one.name === name)
       const args = item?.type === 'error' ? item.inputs.map(() => `${NOON}`) : []
-      for (const language of ['en', 'es', 'fr', 'sw', 'ar']) {
+      for (const language of LANGUAGES) {
         const reason = await reasonOf({ name, args }, language)
         if (reason.length < 30 || reason.includes(name)) without.push(`${name} in ${language}`)
       }
     }
     expect(without).to.deep.equal([])
+  })
+
+  it('has a text for every error of the table, and names an error that has no translation', async () => {
+    for (const [name, words] of Object.entries(refusalWords))
+      for (const language of LANGUAGES) {
+        const item = errors.find(one => one.type === 'error' && one.name === name)
+        const args = item?.type === 'error' ? item.inputs.map(() => `${NOON}`) : Array(words.length).fill(`${NOON}`)
+        expect(await reasonOf({ name, args }, language), `${name} in ${language}`)
+          .to.match(/^[^{}]{30,}$/)
+          .and.not.match(/nexus |--|undefined$/)
+      }
+    const tooLong = revert('Products_TooManyWindows(uint256, uint256)', 400n, 366n)
+    expect(await reasonOf(tooLong)).to.match(/^This offer has 400 windows or more.* Products_TooManyWindows\./)
+    expect(await reasonOf(tooLong, 'fr')).to.match(/^Le contrat .*Products_TooManyWindows/)
+    expect(await reasonOf(revert('Arbiters_Joined(address)', `0x${'11'.repeat(20)}`), 'fr')).to.match(
+      /Rechargez la page/,
+    )
   })
 
   it('tells the second disputer of the first, and gives a decision the reason of its call', async () => {

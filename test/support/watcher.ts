@@ -1,3 +1,4 @@
+import { dutyCommands } from '@nexus/cli/duties/command-line'
 import { watchSchema } from '@nexus/governance/watch/config'
 import type { DutyNotice } from '@nexus/lib/duties/watch/journal'
 import { openDutyWatch } from '@nexus/lib/duties/watch/watch'
@@ -8,7 +9,7 @@ import { startInbox } from './inbox.ts'
 export async function firstNotices(chain: ChainReader, settings: object = {}): Promise<DutyNotice[]> {
   const inbox = await startInbox()
   const config = watchSchema.parse({ ...settings, databaseFile: ':memory:', heartbeatHours: 0, alerts: inbox.alerts })
-  const watch = openDutyWatch(chain, config)
+  const watch = openDutyWatch(chain, config, dutyCommands)
   try {
     await watch.look()
     return inbox.take()

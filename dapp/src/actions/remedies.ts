@@ -18,6 +18,16 @@ const offers = (reason: Message, { action, onRisk }: Form): Offers<ChainRemedies
     onRisk(field)
     return say('tickRisk', { reason, box })
   },
+  // A form shows all its inputs, and its page shows the subject and the other actions.
+  look: null,
+  step: null,
+  input: null,
+  bySafe: null,
+  override: null,
+  asCalls: null,
+  until: null,
+  layer: null,
+  fundBudget: null,
 })
 
 export const withPageRemedies = (refused: { reason: Message; remedies: readonly Remedy[] }, form: Form): Message =>

@@ -9,7 +9,10 @@ import { formatMessage } from '../words/format-message.ts'
 import * as formats from '../words/formats.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
 
-const files = import.meta.glob<Record<string, string>>('./words/*/*.json', { import: 'default' })
+// The texts of contracts' errors load only after a refusal.
+const files = import.meta.glob<Record<string, string>>(['./words/*/*.json', '!./words/reverts/*'], {
+  import: 'default',
+})
 
 const load = textsIn<string>(async language => {
   const own = Object.entries(files).filter(([file]) => file.endsWith(`/${language}.json`))

@@ -37,6 +37,8 @@ export interface RangeProblem {
   text: string
   /** Whether a new feed is refused for it. */
   isFatal: boolean
+  /** Whether a value of the history would be signed as 0. */
+  hasZero?: boolean
 }
 
 /** The sizes that the contract would have been given. Only a sum is larger than its rows, so other aggregates are judged by their rows. */
@@ -71,12 +73,14 @@ export function findRangeProblem(entry: Entry, dataset: Dataset, firstDay = A_MO
   if (isStated ? 2n * minSize >= step : minSize >= AMPLE_ROOM * step) return undefined
   const roundingError = (size: bigint) => sizeOf(((2n * size + step) / (2n * step)) * step - size)
   const lost = sizes.find(size => roundingError(size) * AMPLE_ROOM > size)
-  const effect = 2n * minSize < step ? 'round to 0' : 'carry with fewer than four digits'
+  const hasZero = 2n * minSize < step
+  const effect = hasZero ? 'round to 0' : 'carry with fewer than four digits'
   const consent = isStated ? '' : `. To accept the rounding, write "decimals": ${decimals}`
   const fits = advice === `"decimals": ${decimals}` ? '' : `. What fits is ${advice}`
   return {
     text: `its history has a size of ${sizeText(minSize)}, which ${decimalsText(decimals)} ${effect}${fits}${consent}`,
     isFatal: !isStated && lost !== undefined,
+    hasZero,
   }
 }
 
@@ -129,5 +133,5 @@ export async function checkDeployedRange(
     return { text: problem ? `${text}, and ${problem.text}` : text, isFatal: false }
   }
   const text = `${problem?.text}. Although it states "decimals", a value that would round to 0 is not signed`
-  return problem?.text.includes('round to 0') ? { ...problem, text } : problem
+  return problem?.hasZero ? { ...problem, text } : problem
 }

@@ -2,8 +2,9 @@
 
 import type { Call } from '@nexus/governance/call'
 import { foundedSafe } from '@nexus/governance/found'
-import { accreditedText, HOW_TO_REVOKE } from '@nexus/governance/grievance/accredited'
+import { accreditedText } from '@nexus/governance/grievance/accredited'
 import { keccak256, stringToHex } from 'viem'
+import { HOW_TO_REVOKE } from '../../doctor/remedy.ts'
 import { listLayers } from '../../modules/layers.ts'
 import { type Founding, planHandOver } from '../../network/hand-over.ts'
 import type { SeatsFile } from '../../network/seats.ts'

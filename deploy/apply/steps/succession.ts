@@ -1,7 +1,9 @@
 /** The plan's notes on a hand-over: issuers that end, arbiters that the seats take over, and what the admin keeps. */
+
 import { fieldName } from '@nexus/governance/credentials'
-import { accreditedText, HOW_TO_REVOKE } from '@nexus/governance/grievance/accredited'
+import { accreditedText } from '@nexus/governance/grievance/accredited'
 import { leastQuorum } from '@nexus/kit/report'
+import { HOW_TO_REVOKE } from '../../doctor/remedy.ts'
 import type { Holding } from '../../network/key-holders.ts'
 import type { SeatsFile } from '../../network/seats.ts'
 import { describeKept, readSuccession } from '../../network/succession.ts'

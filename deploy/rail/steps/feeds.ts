@@ -1,10 +1,12 @@
 /** Each signal with `publish` is a repeating feed on chain, with a table of its past for those who build on it. */
+
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { compilePublished, type PublishedSignal } from '@nexus/cover/playbooks/published-feed'
 import type { Playbooks } from '@nexus/cover/playbooks/schema'
 import { readFeed } from '@nexus/evidence/onchain/feed'
-import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { feedIdOf, feedSpecBytes } from '@nexus/kit/feed'
+import { withText } from '@nexus/kit/refusal'
 import { toHex } from 'viem'
 import { planFile } from '../../engine/files.ts'
 import { toJson } from '../../engine/folder.ts'
@@ -27,7 +29,7 @@ export function readPublished(world: RailWorld, book: Playbooks): Promise<(Publi
       } catch (error) {
         if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
         if (error.message.startsWith('signals.')) throw error
-        throw inputError(error.code, `signals.${name}.publish: ${error.message}`, error.details, error)
+        throw withText(error, `signals.${name}.publish: ${error.message}`)
       }
     }),
   )

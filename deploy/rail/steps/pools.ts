@@ -1,7 +1,7 @@
 /** Each pool is opened, endorsed, funded and subsidised. */
 
 import { amountText } from '@nexus/actions/asset'
-import { listingAdvice, readIsListed } from '@nexus/cover/onchain/pools/listing'
+import { readIsListed } from '@nexus/cover/onchain/pools/listing'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { findPlaybookRisks } from '@nexus/cover/playbooks/risks'
@@ -12,6 +12,7 @@ import { findMotion, hasFailed, isUnderWay, listVotedPools, motionKey } from '@n
 import { sum } from '@nexus/kit/bigint'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
+import { listingAdvice } from '../../doctor/remedy.ts'
 import { wait, warning } from '../../engine/items.ts'
 import { badRail } from '../input.ts'
 import type { Motion } from '../motion.ts'

@@ -1,6 +1,8 @@
 import { findTwoReadings, scaleDecimal, spellDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { amountText, type Unit } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import { type Address, erc20Abi, getAddress, isAddress, isAddressEqual } from 'viem'
 import { type Readable, withChainErrors } from './reading.ts'
 
@@ -123,12 +125,13 @@ export function parseStoredAmount(text: string, asset: Unit | null): bigint {
     throw refuse(`expected one with its token, such as "1.25 ${asset?.symbol ?? 'USDC'}", or "1250000 base units"`)
   if (asset && unit === asset.symbol) return scaleDecimal(number, asset.decimals)
   if (unit !== undefined && !isBaseUnits(unit))
-    throw inputError(
+    throw refusal(
       'wrong-unit',
       asset
         ? `wrong token in "${text}": expected ${asset.symbol}`
-        : `cannot convert "${text}": give --rpc to look up the token, or write base units, as in "1250000 base units"`,
+        : `cannot convert "${text}": write base units, as in "1250000 base units"`,
       { text, unit },
+      asset ? [] : [orByInput('give', 'rpc', ' to look up the token')],
     )
   if (number.includes('.'))
     throw refuse("base units must be whole numbers; add the token's symbol for a decimal amount")

@@ -2,6 +2,8 @@
 
 import { isFalseAnswer, isTokenWrite } from '@nexus/chain/token'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { currencyName, formatNative } from '@nexus/runtime/chain/profiles'
 import { MIN_MARGIN_GAS, withGasMargin } from '@nexus/runtime/gas/margin'
 import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
@@ -206,7 +208,9 @@ async function simulateTokenWrite(sender: Sender, call: PlannedCall, blockNumber
   if (answer !== undefined) return true
   // An address without code returns nothing too.
   if (await withChainErrors(() => sender.network.client.getCode({ address }))) return undefined
-  throw inputError('no-contract', `there is no token at ${address}: check the address and --rpc`, { address })
+  throw refusal('no-contract', `there is no token at ${address}`, { address }, [
+    byInput('check the address and', 'rpc'),
+  ])
 }
 
 /**

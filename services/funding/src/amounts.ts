@@ -1,4 +1,5 @@
 import { decimalsText, scaleDecimal } from '@nexus/kit/decimal'
+import { byInput, orByInput, type Remedy } from '@nexus/kit/remedies'
 import { MAX_AMOUNT } from './round.ts'
 import { type Span, spanOf, textOf, wholeOf } from './span.ts'
 import { tidyName, usualWidth } from './spellings.ts'
@@ -20,7 +21,7 @@ export interface AmountForm {
 export const BASE_UNITS: AmountForm = { decimals: null, decimalMark: null }
 
 /** Makes an error that says where. */
-export type Refuse = (code: string, what: string) => Error
+export type Refuse = (code: string, what: string, remedies?: readonly Remedy[]) => Error
 
 const MAX_DIGITS = MAX_AMOUNT.toString().length
 const SIGN = String.raw`[A-Z]{0,3}\p{Sc}|[A-Z]{3,5}`
@@ -103,7 +104,8 @@ export function amountReader({ decimals, decimalMark, isRoundedDown }: AmountFor
     if (decimals === null && (fraction !== '' || sign !== undefined))
       throw refuse(
         'bad-amount',
-        `${column} ${quoted} is no whole number of base units: say how many decimals the money has, such as --decimals 2`,
+        `${column} ${quoted} is no whole number of base units: say how many decimals the money has`,
+        [byInput('add', 'decimals', ' 2, for example')],
       )
     if (sign !== undefined) {
       currency ??= sign
@@ -138,10 +140,10 @@ export function amountReader({ decimals, decimalMark, isRoundedDown }: AmountFor
     unclear(column: string, text: string, refuse: Refuse): Error {
       const [thousands, decimal] = text.includes(',') ? (['point', 'comma'] as const) : (['comma', 'point'] as const)
       const [whole, fraction] = [text.replace(/\D/g, ''), text.replace(/[^\d.,]/g, '').replace(',', '.')]
-      return refuse(
-        'unclear-amount',
-        `${column} "${excerpt(text)}" may be ${whole} (--decimal-mark ${thousands}) or ${fraction} (--decimal-mark ${decimal}): say which`,
-      )
+      return refuse('unclear-amount', `${column} "${excerpt(text)}" may be ${whole} or ${fraction}`, [
+        byInput('give', 'decimalMark', ` ${thousands} for ${whole}`),
+        orByInput('give', 'decimalMark', ` ${decimal} for ${fraction}`),
+      ])
     },
   }
 }

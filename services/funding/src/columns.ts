@@ -1,3 +1,4 @@
+import { byInput } from '@nexus/kit/remedies'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { excerpt, type Refuse } from './amounts.ts'
 
@@ -113,7 +114,7 @@ export function headerOf(written: readonly string[], refuse: Refuse, chosen?: st
     if (form === 'tallies') return placeOf(c)
     if (chosen === undefined) return isGitcoin && keys.includes(ROUND_TOKEN) ? keys.indexOf(ROUND_TOKEN) : findUsual()
     if (names.includes(plainName(chosen))) return names.indexOf(plainName(chosen))
-    throw refuse('no-column', `no column is called "${excerpt(chosen)}": check --amount-column`)
+    throw refuse('no-column', `no column is called "${excerpt(chosen)}"`, [byInput('check', 'amountColumn')])
   }
   /** Beside `amount`, `amount (USD)` is its conversion. */
   function findUsual(): number {

@@ -104,11 +104,13 @@ const tooLarge = (path: string, bytes: number, most: number) =>
 function readWorkbook(path: string, bytes: Buffer, limits: RoundLimits, amounts: AmountForm): RoundRead {
   // Its numbers have a point, whatever the spreadsheet shows.
   const reader = csvRoundReader(limits, { ...amounts, decimalMark: amounts.decimalMark ?? '.' })
+  let text: string
   try {
-    reader.push(Buffer.from(workbookText(bytes)))
+    text = workbookText(bytes)
   } catch (cause) {
     if (!(cause instanceof Refusal)) throw cause
-    throw inputError(cause.code, `${path}: ${cause.message}`, { path }, cause)
+    throw cause.within(`${path}: `, { path })
   }
+  reader.push(Buffer.from(text))
   return reader.finish()
 }

@@ -1,4 +1,4 @@
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { dialectOf } from '@nexus/kit/tables/header'
 import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
 import { createRecordReader } from '@nexus/kit/tables/records'
@@ -34,8 +34,8 @@ const START_BYTES = 131_072
 
 const refuseAt =
   (line: number): Refuse =>
-  (code, what) =>
-    inputError(code, `line ${line}: ${what}`, { line })
+  (code, what, remedies) =>
+    refusal(code, `line ${line}: ${what}`, { line }, remedies)
 
 /** How the header's column of amounts is written. */
 function amountsOf({ amountKind }: Header, amounts: AmountForm): AmountForm {

@@ -1,4 +1,5 @@
 import { excerpt, Refusal } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import { accountOf } from '@nexus/kit/tables/account'
 import { type ListOptions, openList } from '@nexus/kit/tables/list'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'
@@ -67,7 +68,8 @@ export function readResidents(bytes: Uint8Array, options: ColumnNames = {}): Res
   const column = (name: keyof typeof COLUMNS, chosen: string | undefined) => ({
     names: COLUMNS[name],
     chosen,
-    ifMissing: `no column of ${name}s: call it "${name}" in the header, or name it with --${name}-column`,
+    ifMissing: `no column of ${name}s: call it "${name}" in the header`,
+    remedies: [orByInput('name it with', `${name}Column`)],
   })
   const columns = {
     account: { ...column('account', options.accountColumn), role: 'account' as const },

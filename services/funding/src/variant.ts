@@ -1,4 +1,5 @@
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import type { Round, Tally } from './round.ts'
 import { capOf, largest, type RateOf, share, spread } from './share.ts'
 
@@ -33,7 +34,10 @@ export interface Variant {
 /** @throws NexusError `missing-param` */
 export function paramOf({ params }: Variant, name: string, settings: MatchSettings): bigint {
   const value = settings.params?.[name] ?? params[name]?.byDefault ?? null
-  if (value === null) throw inputError('missing-param', `--param ${name}=… is needed: ${params[name]?.about}`, { name })
+  if (value === null)
+    throw refusal('missing-param', `the parameter ${name} is needed (${params[name]?.about})`, { name }, [
+      byInput('add', 'param', ` ${name}=…`),
+    ])
   return value
 }
 

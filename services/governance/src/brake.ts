@@ -7,6 +7,8 @@ import { missingSystem } from '@nexus/chain/system-choice'
 import { leavesOut } from '@nexus/chain/systems'
 import { type BrakeScope, brakeAbi, FOR_EVER, findBrakeContract, readPausedUntil } from '@nexus/cover/onchain/brake'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { type Address, encodeFunctionData, type Hex, parseAbi, toHex } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
 import { type Call, classNames, classTableCalls, listedClass } from './class-table.ts'
@@ -96,11 +98,12 @@ export async function findPauseCause(
   reason: string,
 ) {
   const { timestamp } = await network.client.getBlock()
-  if (brake.pausedUntil <= timestamp) throw inputError('not-paused', 'no pause is on: begin one with --pause')
+  const remedies = [byInput('begin one with', 'pause')]
+  if (brake.pausedUntil <= timestamp) throw refusal('not-paused', 'no pause is on', {}, remedies)
   if (!network.manifest.governance) return rationaleHashOf(reason)
   const last = (await readEmergencies(network)).findLast(({ target }) => target === brake.address)
   if (last) return last.decisionId
-  throw inputError('not-paused', 'the seats can extend only a pause that they began: begin one with --pause')
+  throw refusal('not-paused', 'the seats can extend only a pause that they began', {}, remedies)
 }
 
 function enablingCalls({ manifest }: GovernedNetwork, scope: BrakeScope, address: Address): Call[] {

@@ -1,6 +1,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, type NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { refusal } from '@nexus/kit/refusal'
 import {
   type AbiFunction,
   type AbiParameter,
@@ -194,10 +195,9 @@ export function unwrapExport(json: unknown, file: string, senderChainId: number,
   if (!exported.success) return json
   const { chainId, from, calls } = exported.data
   if (chainId === `${senderChainId}` && from.toLowerCase() === sender.toLowerCase()) return calls
-  throw inputError(
-    'bad-calls',
-    `${file} is for ${from} on chain ${chainId}: export it again on chain ${senderChainId}, with --from ${sender}`,
-  )
+  throw refusal('bad-calls', `${file} is for ${from} on chain ${chainId}`, {}, [
+    { name: 'exportCalls', value: { chainId: senderChainId, sender } },
+  ])
 }
 
 /**

@@ -1,6 +1,7 @@
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import type { Remedy } from '@nexus/kit/remedies'
 import { readEvents } from '@nexus/runtime/events/read'
 import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, type Hex, zeroAddress } from 'viem'
@@ -38,13 +39,19 @@ export async function requireLostSeats(
   network: GovernedNetwork,
   instead: string,
   details: object = {},
+  remedies: readonly Remedy[] = [],
 ): Promise<Address> {
   const address = await lostSeatsOf(network)
   if (address) return address
-  throw inputError('older-nvm', `the NVM on this chain is an older version that cannot do this: ${instead}`, {
-    module: governanceOf(network.manifest).nvm,
-    ...details,
-  })
+  throw refusal(
+    'older-nvm',
+    `the NVM on this chain is an older version that cannot do this: ${instead}`,
+    {
+      module: governanceOf(network.manifest).nvm,
+      ...details,
+    },
+    remedies,
+  )
 }
 
 /** The account that can stop a replacement in the place of the holder, or null. */

@@ -1,5 +1,6 @@
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto'
-import { inputError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/refusal'
+import { byInput, type Remedy } from '@nexus/kit/remedies'
 import { p256 } from '@noble/curves/nist.js'
 import { bytesToHex, decodeAbiParameters, encodeAbiParameters, type Hex, hexToBytes } from 'viem'
 import { MIN_RSA_BITS, rsaKeyLayout } from './public-key.ts'
@@ -26,19 +27,19 @@ const toBase64url = (bytes: Hex): string => Buffer.from(hexToBytes(bytes)).toStr
  * @throws NexusError `bad-key-file`
  */
 export function readSeatKey(pem: string, file: string, passphrase?: string): SeatKey {
-  const bad = (why: string, cause?: unknown) =>
-    inputError(
+  const bad = (why: string, cause?: unknown, remedies: Remedy[] = []) =>
+    new Refusal(
       'bad-key-file',
       `invalid key file ${file}: expected a P-256, RSA or SLH-DSA-SHA2-128s private key, ${why}`,
       { file },
-      cause,
+      { remedies, cause },
     )
   const parsed = () => {
     try {
       return createPrivateKey(passphrase === undefined ? pem : { key: pem, passphrase })
     } catch (cause) {
-      const isLocked = pem.includes('ENCRYPTED')
-      throw bad(isLocked ? 'and the passphrase that it is encrypted with (--pem-passphrase)' : 'as PEM', cause)
+      if (!pem.includes('ENCRYPTED')) throw bad('as PEM', cause)
+      throw bad('and the passphrase that it is encrypted with', cause, [byInput('give it with', 'pemPassphrase')])
     }
   }
   const key = parsed()

@@ -1,5 +1,6 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { type Address, getAddress, type Hex, isAddressEqual, size, slice } from 'viem'
 import { type GovernedNetwork, governanceOf } from './contracts.ts'
 import { keyAlgorithm } from './public-key.ts'
@@ -44,7 +45,9 @@ export async function requireSeat(network: GovernedNetwork, seatId: number): Pro
   const isValid = Number.isInteger(seatId) && seatId >= 0 && seatId < MAX_SEATS
   const seat = isValid ? await readSeat(network, seatId) : null
   if (seat) return seat
-  throw inputError('vacant-seat', `seat ${seatId} is vacant: choose a seat that is held`, { seatId })
+  throw refusal('vacant-seat', `seat ${seatId} is vacant: choose a seat that is held.`, { seatId }, [
+    { name: 'look', value: { subject: 'seats', what: 'them' } },
+  ])
 }
 
 /** Finds a seat by its number or, without one, by its owner. @throws NexusError `vacant-seat`, `no-seat` */

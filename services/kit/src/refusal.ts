@@ -52,6 +52,12 @@ export const adviceOf = (error: Error): Advice =>
     ? { reason: error.reason, remedies: error.remedies }
     : error.message
 
+export const remediesOf = (error: unknown): readonly Remedy[] => (error instanceof Refusal ? error.remedies : [])
+
+/** Returns an error with another text, such as one that names its file. It keeps its code, its exit status and its remedies. */
+export const withText = (cause: NexusError, text: string, details: Details = cause.details): Refusal =>
+  new Refusal(cause.code, text, details, { remedies: remediesOf(cause), exitCode: cause.exitCode, cause })
+
 /** Shortens a stranger's text, so that a message can quote it. */
 export const excerpt = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
 

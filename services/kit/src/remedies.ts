@@ -5,10 +5,133 @@
  */
 import { type Message, messageText, toMessage } from './message.ts'
 
+/** What a user can look at to understand a refusal. */
+export type Subject =
+  | 'award'
+  | 'charters'
+  | 'commons'
+  | 'decisions'
+  | 'dispute'
+  | 'donor'
+  | 'facilities'
+  | 'holders'
+  | 'pool'
+  | 'pools'
+  | 'posts'
+  | 'proposal'
+  | 'rail'
+  | 'round'
+  | 'seats'
+
+/** The actions that can end a refusal, and that need no value of it. */
+export type Step =
+  | 'acceptPool'
+  | 'accuseOperators'
+  | 'announceBreakGlass'
+  | 'askForHearing'
+  | 'collect'
+  | 'depositForProvider'
+  | 'giveStandingOrder'
+  | 'lapseRound'
+  | 'listPool'
+  | 'nameAnswerer'
+  | 'numberAwards'
+  | 'objectToProposal'
+  | 'openDecision'
+  | 'openRail'
+  | 'prepareLongerTerm'
+  | 'priceAgain'
+  | 'registerDonor'
+  | 'setActivationDays'
+  | 'simulateBalances'
+  | 'simulateCalls'
+  | 'voteWithDeadline'
+  | 'withdrawVote'
+
+/** The inputs that a remedy can name, of actions that the command and the SDK both have. */
+export type SharedInput =
+  | 'again'
+  | 'description'
+  | 'from'
+  | 'login'
+  | 'maxLeavers'
+  | 'minEql'
+  | 'operator'
+  | 'product'
+  | 'rail'
+  | 'seat'
+  | 'seller'
+  | 'stepDays'
+  | 'unit'
+  | 'values'
+  | 'variable'
+  | 'waitingDays'
+  | 'withoutFallback'
+  | 'year'
+
+/** The inputs that only commands have. */
+export type CommandInput =
+  | 'activeFrom'
+  | 'accountColumn'
+  | 'amount'
+  | 'amountColumn'
+  | 'attestations'
+  | 'calls'
+  | 'decimalMark'
+  | 'decimals'
+  | 'equal'
+  | 'flow'
+  | 'manifest'
+  | 'mirror'
+  | 'nameField'
+  | 'number'
+  | 'overrule'
+  | 'param'
+  | 'pause'
+  | 'pays'
+  | 'pemPassphrase'
+  | 'personColumn'
+  | 'place'
+  | 'requestsPerSecond'
+  | 'respondent'
+  | 'river'
+  | 'rpc'
+  | 'safeTx'
+  | 'sbom'
+  | 'schema'
+  | 'sign'
+  | 'signature'
+  | 'source'
+  | 'startsAt'
+  | 'template'
+  | 'to'
+  | 'unsigned'
+  | 'wallet'
+  | 'weightColumn'
+
+export type Input = SharedInput | CommandInput
+
 /** The remedies of actions on chain. */
 export interface ChainRemedies {
   /** Accept a risk. The value is the name of the action's field. */
   acceptRisk: string
+  /** Look at a subject, to see `what`. Null means the subject that the user has in front of her. */
+  look: { subject: Subject; what: string } | null
+  step: Step
+  /** Give, change or leave out inputs of the same action. The face puts its names for them between the two texts. */
+  input: { before: string; inputs: readonly Input[]; after: string }
+  /** Send as a Safe. */
+  bySafe: true
+  /** Open or sell although a check has failed. */
+  override: 'allowUnmeasured' | 'beyondBonds'
+  /** Hand the calls to whoever has the role. */
+  asCalls: true
+  /** Give a ballot an end, a later end, or none. */
+  until: 'give' | 'later' | 'none'
+  /** Deposit into this layer. */
+  layer: 'junior' | 'senior'
+  /** Add money to the operators' budget with this ID. */
+  fundBudget: string
 }
 
 /** The remedies of reading any list of people. */
@@ -19,6 +142,31 @@ export interface TableRemedies {
   encoding: true
   /** Call these columns harmless. */
   ignoreColumn: readonly string[]
+}
+
+/** The actions that only a command can take, with the values that it needs. */
+export interface TerminalRemedies {
+  deployAttestations: true
+  saveGate: true
+  /** Make a list of households for this token. */
+  listAsset: string
+  laterClaimsEnd: true
+  buyBeyondBonds: true
+  /** Say where operators read a dataset. */
+  nameSource: true
+  /** End this pool, and create another. */
+  endPool: string
+  /** Export the calls of a command again, for this sender. */
+  exportCalls: { chainId: number; sender: string }
+  deployFacilities: true
+  deployTeller: { teller: string; guard: string; postDays: number; windowDays: number }
+  /** Complete a ballot's file with a signature. */
+  signBallot: true
+  /** Propose a pack's model to the registry. The version is null if it is the newest. */
+  proposeModel: { pack: string; model: string; version: string | null; others: readonly string[] }
+  /** Cut a grid's table for the design in this file. */
+  cutGrid: string
+  rollCapital: { facility: string; account: string }
 }
 
 /** A field of a list of people: its key in a mapping of columns, and its usual header. */
@@ -111,7 +259,12 @@ export interface OperatorRemedies {
   lostJournal: true
 }
 
-export type Remedies = ChainRemedies & TableRemedies & PaymentRemedies & SaleRemedies & OperatorRemedies
+export type Remedies = ChainRemedies &
+  TerminalRemedies &
+  TableRemedies &
+  PaymentRemedies &
+  SaleRemedies &
+  OperatorRemedies
 
 export type Remedy = {
   [Name in keyof Remedies]: {
@@ -123,6 +276,30 @@ export type Remedy = {
     isAlternative?: true
   }
 }[keyof Remedies]
+
+/** Returns a remedy that names inputs, such as `byInput('allow it with', 'maxLeavers', ' 12')`. */
+export const byInput = (before: string, inputs: Input | readonly Input[], after = ''): Remedy => ({
+  name: 'input',
+  value: { before, inputs: [inputs].flat(), after },
+})
+
+/** Returns such a remedy as another way than the advice before it. */
+export const orByInput = (...words: Parameters<typeof byInput>): Remedy => ({
+  ...byInput(...words),
+  isAlternative: true,
+})
+
+/** Says whether one of a refusal's remedies names this input. */
+export const namesInput = ({ remedies }: { remedies: readonly Remedy[] }, input: Input): boolean =>
+  remedies.some(remedy => remedy.name === 'input' && remedy.value.inputs.includes(input))
+
+/** Returns a face's offer of such remedies. @param spell returns the face's name for an input, or null if it lacks that input */
+export const offerInputs =
+  (spell: (input: Input) => string | null) =>
+  ({ before, inputs, after }: ChainRemedies['input']): string | null => {
+    const names = inputs.map(spell)
+    return names.includes(null) ? null : `${before} ${names.join(' and ')}${after}`
+  }
 
 /** A sentence for the user, with its remedies if it has some. A `Refusal` is one, and so is a warning or the problem of a row. */
 export type Advice = string | { reason: Message | string; remedies?: readonly Remedy[] | undefined }

@@ -6,6 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Account, Address, Client } from 'viem'
 import { parseAccount } from 'viem/utils'
 import { connect, type NetworkParameters } from './connect.ts'
+import { sdkText, throwForSdk } from './remedies.ts'
 import { senderAbis } from './sending/abis.ts'
 import { requireClientAndManifest } from './usage.ts'
 
@@ -31,14 +32,10 @@ export async function connectSender(client: Client, parameters: WriteParameters)
   return { network, account: parseAccount(account), ...senderAbis, describeRevert }
 }
 
-/** Leaves out the sentences that name a command or a flag. The table loads at the first revert. */
+/** The table of errors loads at the first revert. */
 async function describeRevert(errorName: string, args: readonly string[]): Promise<string> {
-  const { refusalText } = await import('./revert-messages.ts')
-  return refusalText(errorName, args)
-    .replace(/^The contract rejected this call: (.)/, (_, first: string) => first.toUpperCase())
-    .split(/(?<=\.) /)
-    .filter(sentence => !/`nexus | --[a-z]/.test(sentence))
-    .join(' ')
+  const { explainRevert } = await import('./reverts/explain.ts')
+  return sdkText(explainRevert(errorName, args, { isIntroduced: true }))
 }
 
 /**
@@ -75,7 +72,7 @@ export async function sendAction<P extends Prepared>(
   return runOperation(id, readOptions(parameters), async (sending: Operation<P>) => {
     const isInterrupted = sending.journal.entries.length > 0
     const stored = isInterrupted ? await sending.resume(await connectSender(client, parameters)) : undefined
-    const prepared = stored ?? (await prepare())
+    const prepared = stored ?? (await prepare().catch(throwForSdk))
     const sender = await connectSender(client, parameters)
     await sending.storePlan(sender, prepared)
     const { calls, ...facts } = prepared

@@ -5,6 +5,7 @@ import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { readManifest } from '@nexus/chain/manifest'
+import { commandLines } from '@nexus/cli/shared/command-lines'
 import { governanceOf } from '@nexus/governance/contracts'
 import { topUpStake } from '@nexus/governance/grievance/actions/register'
 import { readArbiter } from '@nexus/governance/grievance/register'
@@ -50,7 +51,11 @@ function useStoredNetwork(release: (typeof releases)[number]) {
 }
 
 async function noticesOfHearings(rpc: string, manifest: string): Promise<string[]> {
-  const notices = await findHearingNotices(await openNetwork({ rpc, manifest }), {}, readOrThrow)
+  const notices = await findHearingNotices(
+    await openNetwork({ rpc, manifest }),
+    { commands: commandLines },
+    readOrThrow,
+  )
   return notices.map(({ message }) => message)
 }
 

@@ -205,7 +205,7 @@ describe('nexus cover backtest', () => {
     expect(await message('dates=dmy')).to.include('dates=dmy has no effect')
     expect(await message('missing=-9999')).to.include('missing=-9999 has no effect')
     expect(await message('lostDayMm=5')).to.include('lostDayMm= has no effect without --max-missing-days')
-    expect(await message('--detrend')).to.include('--detrend has no effect: a trend needs 10 years')
+    expect(await message('--detrend')).to.include('detrend has no effect: a trend needs 10 years')
     expect(await message('--overwrite', '--json')).to.include('--overwrite has no effect with --json')
     expect(await message('--income', '100 USD')).to.include('--income has no effect without --losses')
     // it is enough if one of several places has such a value

@@ -9,7 +9,7 @@ import { pqKeyHashOf } from '@nexus/evidence/aep/receipt'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { feedIdOf } from '@nexus/kit/feed'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { refusalText } from '@nexus/lib/revert-messages'
+import { explainRevert } from '@nexus/lib/reverts/explain'
 import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { packSource } from '@nexus/payout/reconstruct/store'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
@@ -230,7 +230,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
     expect(await w.read('operator', 'list'))
       .to.match(/in office +no \(its committee is closed\)/)
       .and.not.match(/in office +yes/)
-    expect(refusalText('Pools_NotListed', [`${coverId}`, '0'])).to.include('have not listed its pool')
+    expect(explainRevert('Pools_NotListed', [`${coverId}`, '0']).reason).to.include('have not listed its pool')
 
     const files = operators.slice(0, 4).map(({ address }, n) => {
       const key = Buffer.alloc(1952, n)

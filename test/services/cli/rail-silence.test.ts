@@ -1,4 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises'
+import { commandLines } from '@nexus/cli/shared/command-lines'
 import { findRailNotices } from '@nexus/governance/watch/rail'
 import { readKeeperConfig } from '@nexus/payout/keeper/config'
 import { configurationOf } from '@nexus/payout/keeper/create'
@@ -320,7 +321,12 @@ describe('a rail whose members only vote, and a keeper (long)', () => {
     const { text } = await decide('rail', 'recover', 'consent', '--reason', 'We wrote to them')
     expect(await dutiesIn(chain, seat, /^nvm.consentToRecovery/)).to.deep.equal([])
     expect(text).to.include('silent').and.not.include('no rail has made')
-    const [notice] = await findRailNotices({ client: world.rpc.client, manifest: world.manifest }, 1, readOrThrow)
+    const [notice] = await findRailNotices(
+      { client: world.rpc.client, manifest: world.manifest },
+      1,
+      commandLines,
+      readOrThrow,
+    )
     expect(notice?.message).to.include('nexus rail recover present --rail 1')
     await world.act(ben, 'rail', 'recover', 'present')
     await world.clock.moveBy(90 * DAY)

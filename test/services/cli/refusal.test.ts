@@ -1,13 +1,21 @@
+import { abis } from '@nexus/chain/abis'
 import { asVerdict } from '@nexus/cli/shared/refusal'
+import { commandText } from '@nexus/cli/shared/remedies'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { refusalText, refusalWords } from '@nexus/lib/revert-messages'
+import { sdkText } from '@nexus/lib/remedies'
+import { refusalWords } from '@nexus/lib/revert-messages'
+import { explainRevert } from '@nexus/lib/reverts/explain'
+import { raceErrors } from '@nexus/lib/reverts/races'
 import { expect } from 'chai'
-import { encodeErrorResult } from 'viem'
+import { type Abi, encodeErrorResult } from 'viem'
 
 const SOON = '1526562236'
 const WHO = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8'
 const ID = `0x${'5d'.repeat(32)}`
+
+const refusalText = (name: string, args: string[]) => commandText(explainRevert(name, args))
+const forSdk = (name: string, args: string[]) => sdkText(explainRevert(name, args, { isIntroduced: true }))
 
 /** The report of a command when a contract reverts with this error. */
 async function told(reason: string | null, args: string[], message = ''): Promise<NexusError> {
@@ -68,7 +76,9 @@ describe('what a contract refuses', () => {
 
   it('has words for errors that exist, each argument in its place', () => {
     for (const [name, say] of Object.entries(refusalWords)) {
-      const item = eventsAndErrorsAbi.find(one => one.type === 'error' && one.name === name)
+      const item = Object.values<Abi>(abis)
+        .flat()
+        .find(one => one.type === 'error' && one.name === name)
       if (item?.type !== 'error') throw new Error(`no contract has the error ${name}`)
       expect(say.length, name).to.be.at.most(item.inputs.length)
       const isTime = (label = '') => /(At|By|until|from|^to|earliest|latest|deadline|expiry|usableFrom)$/i.test(label)
@@ -76,9 +86,40 @@ describe('what a contract refuses', () => {
       const args = item.inputs.map(({ type, name: label }) =>
         type === 'address' ? WHO : type === 'bytes32' ? ID : hasOnlyTimes || isTime(label) ? SOON : '1',
       )
-      const text = say(...args)
-      expect(text, name).to.match(/^[A-Z].*\.$/s)
-      expect(text, name).not.to.match(/undefined|unknown|1970|1526562236/)
+      for (const text of [refusalText(name, args), forSdk(name, args)]) {
+        expect(text, name).to.match(/^[A-Z].{10,}\.$/s)
+        expect(text, name).not.to.match(/undefined|unknown|1970|1526562236|[{}]/)
+      }
+      expect(forSdk(name, args), name).not.to.match(/nexus |--/)
     }
+  })
+
+  it('tells a program what was wrong, and what to do in the words of the SDK', () => {
+    const expected: [string, string[], RegExp][] = [
+      [
+        'AccessManagedUnauthorized',
+        [WHO],
+        new RegExp(`^Account ${WHO} does not have the role.* Use an account.*\`prepare…\``),
+      ],
+      ['Fiat_BalanceTooSmall', [WHO, '5', '7'], /has 5 base units in the contract and needs 7\. Deposit more/],
+      ['Rails_RecoveryOpen', [], /^This rail has an open recovery already\. Call `getRail` /],
+      ['Rails_NoRecovery', [], /^This rail has no recovery in that state\. Call `getRail` /],
+      ['Disputes_NotBrief', [ID], /cannot be made longer\. Call `getDisputes` to see until when/],
+    ]
+    for (const [name, args, text] of expected) expect(forSdk(name, args), name).to.match(text)
+    expect(refusalText('Rails_NoRecovery', [])).to.include('Run `nexus rail show`')
+  })
+
+  it('states amounts in their token, if that is known', () => {
+    const soldOut = (unit?: { symbol: string; decimals: number }) =>
+      explainRevert('Pools_SoldOut', ['7', '1500000', '1000000'], { unit }).reason
+    expect(soldOut()).to.include('insure 1500000 base units, and its limit is 1000000 base units.')
+    expect(soldOut({ symbol: 'USD', decimals: 6 })).to.include('insure 1.5 USD, and its limit is 1 USD.')
+  })
+
+  it('says so if somebody else was first', () => {
+    expect(refusalText('Arbiters_Joined', [WHO])).to.match(/joined \(.*\)\. Somebody has done this already/)
+    for (const name of raceErrors.filter(one => !(one in refusalWords)))
+      expect(forSdk(name, []), name).to.match(/^[A-Z].*\. [A-Z].*\.$/)
   })
 })

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { dutyCommands } from '@nexus/cli/duties/command-line'
 import { openNetwork } from '@nexus/cli/shared/network'
 import { readWatchConfig } from '@nexus/governance/watch/config'
 import { openDutyWatch } from '@nexus/lib/duties/watch/watch'
@@ -91,7 +92,7 @@ describe('notices to a seat (long)', () => {
       return JSON.stringify({ jsonrpc: '2.0', id, error })
     })
     const network = await openNetwork({ rpc: endpoint.url, manifest: world.manifestFile })
-    const watch = openDutyWatch(network, readWatchConfig(file('watch.json')))
+    const watch = openDutyWatch(network, readWatchConfig(file('watch.json')), dutyCommands)
     const failure = await watch.look().catch(error => error)
     watch.close()
     endpoint.stop()

@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { withCommandWords } from '@nexus/cli/shared/remedies'
 import { type AmountForm, BASE_UNITS } from '@nexus/funding/amounts'
 import { readRoundFile } from '@nexus/funding/file'
 import { csvRoundReader, readJsonRound } from '@nexus/funding/input'
@@ -37,7 +38,7 @@ function refusalOf(act: () => unknown): { code: string; message: string } {
   } catch (error) {
     const { code, message, exitCode } = error as NexusError
     expect(exitCode, message).to.equal(2)
-    return { code, message }
+    return { code, message: withCommandWords(error as NexusError).message }
   }
   throw new Error('was not refused')
 }
@@ -160,7 +161,7 @@ describe('amounts of money', () => {
 
   it('that may be one of two are refused with the choices where nothing decides, and read as told', () => {
     expect(refusalOf(() => cents(['5', '1,234'])).message).to.equal(
-      'line 3: amount "1,234" may be 1234 (--decimal-mark point) or 1.234 (--decimal-mark comma): say which',
+      'line 3: amount "1,234" may be 1234 or 1.234: give --decimal-mark point for 1234, or give --decimal-mark comma for 1.234',
     )
     expect(refusalOf(() => cents(['1.234'], BASE_UNITS)).code).to.equal('unclear-amount')
     expect(cents(['1,234'], { decimals: 3, decimalMark: '.' })).to.deep.equal([1234000n])

@@ -48,7 +48,7 @@ describe('a variant that is added', () => {
     const needing = { ...heads, params: { least: { about: 'smallest gift that counts', least: 1n, byDefault: null } } }
     const settings = { budget: 1_000n, capBps: null }
     expect(() => paramOf(needing, 'least', settings))
-      .to.throw('--param least=… is needed: smallest gift that counts')
+      .to.throw('the parameter least is needed (smallest gift that counts)')
       .with.property('code', 'missing-param')
     expect(paramOf(needing, 'least', { ...settings, params: { least: 7n } })).to.equal(7n)
   })

@@ -262,7 +262,7 @@ describe('the SDK for pools and covers', () => {
     expect(await failure(cancelCover(clientFor(investor), { manifest, coverId: february }))).to.equal('not-holder')
     expect(await failure(cancelCover(clientFor(buyer), { manifest, coverId: march }))).to.equal('Pools_NotCancellable')
     expect(await complaint(cancelCover(clientFor(buyer), { manifest, coverId: march }))).to.match(
-      /allows no cancellations\.$/,
+      /allows no cancellations\. You keep the cover\.$/,
     )
     const tooMuch = cancelCover(clientFor(buyer), { manifest, coverId: february, sumInsuredAssets: 1_001n * USD })
     expect(await complaint(tooMuch)).to.match(/insured for 1000 nxUSD .* cannot cancel 1001 nxUSD/)

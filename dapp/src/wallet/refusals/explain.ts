@@ -7,6 +7,10 @@ import type { ContractRefusal } from './refused.ts'
 import { findUnit } from './unit.ts'
 
 export async function explainRefusal(suite: Suite, { language, locale }: Words, refusal: ContractRefusal) {
-  const { default: texts } = await import(`./words/${language}.json`)
+  const [own, table] = await Promise.all([
+    import(`./words/${language}.json`),
+    language === 'en' ? undefined : import(`../../actions/words/reverts/${language}.json`),
+  ])
+  const texts = { ...own.default, ...table?.default }
   return writeReason({ errors, texts, locale, findUnit: error => findUnit(suite, error, refusal.call) }, refusal)
 }

@@ -1,12 +1,11 @@
-/**
- * Puts a contract's error into words. A text has its error's name as key, and its parameters as placeholders.
- * Amounts stand in a second text, `NAME.amounts`, which is left out if their token is unknown.
- */
+/** Puts a contract's error into the reader's language. Its amounts are left out if their token is unknown. */
+
 import type { Unit } from '@nexus/actions/asset'
+import type { MessageValue, Message as TableMessage } from '@nexus/kit/message'
+import { findRevert } from '@nexus/lib/revert-messages'
 import { type Abi, decodeErrorResult, isHex } from 'viem'
 import { formatMessage, type Message } from '../../words/format-message.ts'
 import * as formats from '../../words/formats.ts'
-import { findRaceText } from './races.ts'
 import type { ContractRefusal } from './refused.ts'
 
 export interface DecodedError {
@@ -17,21 +16,15 @@ export interface DecodedError {
 
 export interface ReasonDeps {
   errors: Abi
+  /** The page's own texts, and the translations of the table's messages by their names. */
   texts: Readonly<Record<string, Message>>
   locale: string
   /** The token of the error's amounts; null if that is not known. */
   findUnit(error: DecodedError): Promise<Unit | null>
 }
 
-/** The parameters that texts show as times. */
-const TIMES = ['from', 'until', 'deadline', 'startsAt', 'closesAt', 'claimsEndAt']
 /** Any token can revert with a text of its own. */
 const MAX_QUOTE_LENGTH = 120
-
-/** OpenZeppelin's governor has one error for every wrong state. Only a vote expects the state Active alone, and 0 is Pending. */
-const ONLY_ACTIVE = /^0x0{63}2$/
-const isLateVote = ({ name, args }: DecodedError): boolean =>
-  name === 'GovernorUnexpectedProposalState' && ONLY_ACTIVE.test(`${args['expectedStates']}`) && args['current'] !== '0'
 
 function decode(errors: Abi, refusal: ContractRefusal): DecodedError | null {
   const name = (inputs: readonly { name?: string | undefined }[], values: readonly unknown[]) =>
@@ -53,13 +46,16 @@ function decode(errors: Abi, refusal: ContractRefusal): DecodedError | null {
 /** Keeps a value's own direction inside an Arabic sentence. */
 const isolate = (text: string) => `\u2068${text}\u2069`
 
+/** The only values of the table's messages are times. */
+const secondsOf = (value: MessageValue): number => (typeof value === 'object' && 'at' in value ? value.at : Number.NaN)
+
 export async function writeReason(deps: ReasonDeps, refusal: ContractRefusal): Promise<string> {
   const { texts, locale } = deps
   const say = (key: string, values = {}) => formatMessage(locale, texts[key], values)
   const error = decode(deps.errors, refusal)
   if (!error) {
     const selector = 'data' in refusal ? refusal.data.slice(0, 10) : '0x'
-    return selector === '0x' ? say('silent') : say('named', { name: isolate(selector) })
+    return selector === '0x' ? `${say('silent')} ${say('look-again')}` : say('named', { name: isolate(selector) })
   }
   const { name, args } = error
   if (name === 'Error') {
@@ -68,24 +64,22 @@ export async function writeReason(deps: ReasonDeps, refusal: ContractRefusal): P
   }
   // A decision fails with the error of its call.
   if (name === 'Nvm_CallFailed' && isHex(args['reason'])) return writeReason(deps, { data: args['reason'] })
-  if (isLateVote(error)) return say('late-vote')
   const named = say('named', { name: isolate(name) })
-  if (!Object.hasOwn(texts, name)) {
-    const shared = findRaceText(name)
-    return shared ? say(shared) : named
-  }
+  const revert = findRevert(name, Object.values(args))
+  if (!revert) return named
+  const message = typeof revert.reason === 'string' ? revert.translated : revert.reason
+  if (!message) return locale.startsWith('en') ? `${revert.reason} ${named}` : named
 
-  const format = (keys: readonly string[], toText: (value: string) => string) =>
-    Object.fromEntries(keys.flatMap(key => (/^\d+$/.test(`${args[key]}`) ? [[key, toText(`${args[key]}`)]] : [])))
+  const render = ({ key, template, values }: TableMessage, toText: (value: MessageValue) => string) => {
+    const shown = Object.entries(values).map(([placeholder, value]) => [placeholder, toText(value)])
+    return formatMessage(locale, texts[key.slice(key.indexOf('.') + 1)] ?? template, Object.fromEntries(shown))
+  }
   // A time that no calendar has, such as "never", is no value.
-  const times = TIMES.filter(key => Number(args[key]) < 2 ** 40)
-  const reason = say(
-    name,
-    format(times, seconds => formats.moment(locale, Number(seconds))),
-  )
-  if (/\{\w+\}/.test(reason)) return named // an error of the same name with other parameters
-  const unit = Object.hasOwn(texts, `${name}.amounts`) && (await deps.findUnit(error).catch(() => null))
-  if (!unit) return reason
-  const amounts = format(Object.keys(args), assets => formats.amount(locale, BigInt(assets), unit))
-  return `${reason} ${say(`${name}.amounts`, amounts)}`
+  if (!Object.values(message.values).every(value => secondsOf(value) < 2 ** 40)) return named
+  const sentences = [render(message, value => formats.moment(locale, secondsOf(value)))]
+  const { amounts, remedies = [] } = revert
+  const unit = amounts && (await deps.findUnit(error).catch(() => null))
+  if (amounts && unit) sentences.push(render(amounts, assets => formats.amount(locale, BigInt(`${assets}`), unit)))
+  if (remedies.some(remedy => remedy.name === 'look')) sentences.push(say('look-again'))
+  return sentences.join(' ')
 }

@@ -50,8 +50,9 @@ export async function sendPack(file: string, { to, wait, certificates, json }: S
       ]),
     )
   } catch (error) {
+    // The cause is Node's error, with OpenSSL's words.
     const isClosed =
-      error instanceof NexusError && error.code === 'peer-unreachable' && /certificate/i.test(error.message)
+      error instanceof NexusError && error.code === 'peer-unreachable' && /certificate/i.test(`${error.cause}`)
     if (!isClosed || certificates) throw error
     const message = `${to} answers only to certificates that it trusts: add --certificates with the folder of an operator of its committee`
     throw inputError('no-certificate', message, { to }, error)

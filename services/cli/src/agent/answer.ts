@@ -1,21 +1,13 @@
 import { amountText } from '@nexus/actions/asset'
 import { planChecked } from '@nexus/actions/check-again'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import {
-  type Finding,
-  findingError,
-  findingSummary,
-  findRefusal,
-  type Overrides,
-  RULES,
-} from '@nexus/cover/sale/findings'
+import { type Finding, findingError, findingSummary, findRefusal, type Overrides } from '@nexus/cover/sale/findings'
 import { readEpisodes } from '@nexus/governance/agents/episodes'
 import type { SignedMandate } from '@nexus/governance/agents/mandate'
 import { readPremiumAndAllowance } from '@nexus/governance/agents/read-purse'
 import { answerRight, type Purchase, yesCalls } from '@nexus/governance/agents/rights'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, type NexusError } from '@nexus/kit/errors'
-import { flagName } from '../shared/define.ts'
 import { followedBy } from '../shared/follow-up.ts'
 import { rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -62,9 +54,7 @@ async function planOnDraft(deps: Deps, file: string, id: string, isYes: boolean,
 
 /** The owner's yes buys a cover, so it is refused as `nexus pool buy` is. */
 function withRemedy(finding: Finding): NexusError {
-  const { override } = RULES[finding.code]
-  const remedy = override ? `, or add ${flagName(override)} to buy it anyway` : ''
-  return findingError({ ...finding, message: `${findingSummary(finding)}. Refuse the draft${remedy}` })
+  return findingError({ ...finding, message: `${findingSummary(finding)}. Refuse the draft` })
 }
 
 async function planAnswerCall(

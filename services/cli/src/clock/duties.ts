@@ -1,4 +1,5 @@
 /** The duties of the people in a practice world. */
+
 import type { Duty } from '@nexus/actions/duty'
 import { readSeats } from '@nexus/governance/seats'
 import { tryAgainError } from '@nexus/kit/errors'
@@ -10,6 +11,7 @@ import { takeSnapshot } from '@nexus/lib/duties/snapshot/snapshot'
 import { detailLines, titleOf } from '@nexus/lib/duties/text'
 import { wallets } from '@nexus/practice/world/wallets'
 import { type Address, getAddress, isAddressEqual } from 'viem'
+import { dutyCommands } from '../duties/command-line.ts'
 import type { CommandNetwork } from '../shared/network.ts'
 
 export type OwnedDuty = Duty & { account: Address; who: string }
@@ -45,5 +47,5 @@ export const formatDuties = (duties: readonly OwnedDuty[], now: number, site?: s
     if (!same[0]) return []
     const duty = describeDuty(same[0])
     const title = printable(`${same.map(({ who }) => who).join(', ')}: ${titleOf(duty)}`)
-    return [title, ...detailLines(duty, now, site).map(line => `  ${line}`)]
+    return [title, ...detailLines(duty, now, dutyCommands, site).map(line => `  ${line}`)]
   })

@@ -1,6 +1,7 @@
+import { HOW_TO_CONFIRM, HOW_TO_REVOKE } from '@nexus/deploy/doctor/remedy'
 import { ADMIN, planHandOver } from '@nexus/deploy/network/hand-over'
 import { ARBITRATION, fieldName, issuerWarning } from '@nexus/governance/credentials'
-import { accreditedText, HOW_TO_CONFIRM, HOW_TO_REVOKE, toAccreditedJson } from '@nexus/governance/grievance/accredited'
+import { accreditedText, toAccreditedJson } from '@nexus/governance/grievance/accredited'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'

@@ -1,4 +1,5 @@
 /** The feed contracts that can answer for another window. No manifest lists them, so they are taken from a keeper's settings. */
+
 import path from 'node:path'
 import { generationOf } from '@nexus/chain/generations'
 import { hasSystem } from '@nexus/chain/systems'
@@ -11,6 +12,7 @@ import { type Finding, good, warning } from '@nexus/runtime/doctor/finding'
 import { parseConfig } from '@nexus/runtime/service/config'
 import { type Address, getAddress } from 'viem'
 import { z } from 'zod'
+import { describeReplacing } from '../feed/replacing.ts'
 import { readStatedFeeds } from '../feed/stated.ts'
 import type { CommandNetwork } from '../shared/network.ts'
 
@@ -55,8 +57,8 @@ async function examine(network: CommandNetwork, files: Files): Promise<Finding[]
   const stated = await readStatedFeeds(network, files.manifest)
   async function check(address: Address): Promise<Finding> {
     const settings = await readFeedSettings(network, address)
-    const found = describeOtherLengths(settings, stated)
-    if (found) return warning(CHECK, found.risk, found.remedy)
+    const risk = describeOtherLengths(settings, stated)
+    if (risk) return warning(CHECK, risk, describeReplacing(settings, stated))
     return good(CHECK, `the feed contract ${address} answers for ${describeWindows(settings, stated)}`)
   }
   const findings = await Promise.all(contracts.map(one => check(one).catch(error => notChecked(CHECK, error))))

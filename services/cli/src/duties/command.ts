@@ -5,7 +5,7 @@ import { printable } from '@nexus/kit/printable'
 import { joinBallots } from '@nexus/lib/duties/ballots'
 import { type DutyListDescription, describeDuties } from '@nexus/lib/duties/describe'
 import { listDuties } from '@nexus/lib/duties/list'
-import { commandOf, detailLines, titleOf } from '@nexus/lib/duties/text'
+import { detailLines, titleOf } from '@nexus/lib/duties/text'
 import type { Command } from 'commander'
 import type { Address } from 'viem'
 import { build } from '../shared/define.ts'
@@ -15,6 +15,7 @@ import type { CommandNetwork } from '../shared/network.ts'
 import { query } from '../shared/query.ts'
 import { namesKey, type SignerOptions, signerOf, signerOptions } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { commandOf, dutyCommands } from './command-line.ts'
 
 async function findAccount(network: CommandNetwork, input: SignerOptions & { account?: string }): Promise<Address> {
   const { account } = input
@@ -30,7 +31,10 @@ async function findAccount(network: CommandNetwork, input: SignerOptions & { acc
 function listText({ account, duties, unread, now }: DutyListDescription & { account: Address }, site?: string): string {
   if (duties.length + unread.length === 0) return `Nothing waits for ${account}.`
   const blocks = duties.map(duty =>
-    [printable(`${titleOf(duty)} (${duty.role})`), ...detailLines(duty, now, site).map(line => `  ${line}`)].join('\n'),
+    [
+      printable(`${titleOf(duty)} (${duty.role})`),
+      ...detailLines(duty, now, dutyCommands, site).map(line => `  ${line}`),
+    ].join('\n'),
   )
   const warnings = unread.map(({ item, code }) => printable(`Not read, and may hide a duty: ${item} (${code})`))
   return [...blocks, ...warnings].join('\n\n')

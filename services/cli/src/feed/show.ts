@@ -10,6 +10,7 @@ import type { CommandNetwork } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { describeReplacing } from './replacing.ts'
 import { readStatedFeeds } from './stated.ts'
 
 export const show = query({
@@ -44,13 +45,13 @@ async function readFeedDocument(
   // Each operator has agreed to its own. They differ until all have taken a change.
   const tolerance = tolerances?.map(one => describeTolerance(one, feed.unit)).join(', or for some operators ') ?? null
   // One replacement mends both.
-  const weaknesses = [describeOtherLengths, describeCountingDown].flatMap(describe => describe(feed, stated) ?? [])
+  const weaknesses = [describeOtherLengths(feed, stated), describeCountingDown(feed)].filter(risk => risk !== null)
   const earlier = recorded.filter(({ roundId }) => roundId !== feed.latest?.roundId)
   return {
     document: {
       ...feed,
       repeats: isRepeating(feed, stated),
-      warning: weaknesses[0] ? `${weaknesses.map(({ risk }) => risk).join('. Also, ')}. ${weaknesses[0].remedy}` : null,
+      warning: weaknesses[0] ? `${weaknesses.join('. Also, ')}. ${describeReplacing(feed, stated)}` : null,
       tolerance,
       recordedRounds: recordedCount,
       earlier: earlier.slice(0, maxRounds),

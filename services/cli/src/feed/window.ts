@@ -1,10 +1,11 @@
 /** The options `--window` and `--any-start` of `nexus feed open`. */
-import { USE_REPEATING_FEED } from '@nexus/cover/onchain/feeds/weaknesses'
+
 import type { StatedFeed } from '@nexus/evidence/scope/feeds/stated'
 import { describeWindowLimits, type WindowLimits, windowLimitsOf } from '@nexus/evidence/scope/feeds/window-limits'
 import { periodSchema } from '@nexus/evidence/scope/repeats'
 import { inputError } from '@nexus/kit/errors'
 import { DAY, HOUR } from '@nexus/kit/time'
+import { USE_REPEATING_FEED } from './replacing.ts'
 
 export const WINDOW_FORMS = `a period (${periodSchema.options.join(', ')}), a length such as 90d, 6h or 15min, or a range such as 89d-92d`
 

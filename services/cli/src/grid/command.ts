@@ -10,15 +10,17 @@ import { writeFromFiles } from '@nexus/cover/grid/write-table'
 import { describeCells, describeProduct, type GridOrigin } from '@nexus/evidence/packs/grid-origin'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { Refusal } from '@nexus/kit/refusal'
+import { namesInput } from '@nexus/kit/remedies'
 import type { Command } from 'commander'
 import { action, build, flagName, group } from '../shared/define.ts'
 import { encodingOption } from '../shared/encoding.ts'
 import { type Input, jsonOption, oneOf, optional, optionalList, repeated, required } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
-import { nameFlags, withFlagNames } from '../shared/flag-names.ts'
 import { emit } from '../shared/output.ts'
 import { lineProgress } from '../shared/progress.ts'
 import { terminalQuestions } from '../shared/questions.ts'
+import { withCommandWords } from '../shared/remedies.ts'
 import { downloadCells } from './download.ts'
 
 function parseRate(text: string, name: string): number {
@@ -76,7 +78,7 @@ const cut = action({
     files: optionalList('files', 'NetCDF (.nc) or GeoTIFF (.tif) files, such as those of CHIRPS, ERA5 or ERA5-Land'),
   },
   options: cutOptions,
-  run: ({ files = [], ...options }) => withFlagNames(cutOptions, () => writeCut(files, options)),
+  run: ({ files = [], ...options }) => writeCut(files, options),
 })
 
 export function command(): Command {
@@ -97,7 +99,7 @@ async function writeCut(files: readonly string[], options: CutCommandOptions): P
       : await downloadCells(out, { ...options, source, areas, variable: named?.variable ?? options.variable })
   const { origin, sources, column } = table
   const { times, places } = table.values
-  const notes = tableNotes(table).map(note => nameFlags(cutOptions, note))
+  const notes = tableNotes(table)
   const [from = null, to = null] = [times[0], times.at(-1)]
   const summary = { file: out, column, places: places.length, from, to, sources, grid: origin ?? null, notes }
   const count = (n: number, word: string) => `${n} ${word}${n === 1 ? '' : 's'}`
@@ -165,8 +167,8 @@ async function cutFiles(
       if (!(error instanceof NexusError) || !process.stdin.isTTY || options.json) throw error
       const key = ANSWERED_BY[error.code]
       if (key === undefined || answers[key] !== null) throw error
-      if (key === 'stepDays' && !error.message.includes('`stepDays`')) throw error
-      const answer = await ask(key, nameFlags(cutOptions, error.message))
+      if (key === 'stepDays' && !(error instanceof Refusal && namesInput(error, key))) throw error
+      const answer = await ask(key, withCommandWords(error).message)
       if (key === 'stepDays') answers.stepDays = parseStepDays(answer)
       else answers[key] = answer
     }

@@ -12,13 +12,13 @@ import { toAccount } from 'viem/accounts'
 import { action, type Definition, type NoFields, type Spec } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import type { Fields, Input } from '../shared/fields.ts'
-import { openNetwork } from '../shared/network.ts'
+import { openNetwork, withChainErrors } from '../shared/network.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
 import { exportOptions, exportUnsigned, isExport, requireFrom, signatureOption } from '../shared/unsigned.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { findSigner, type HolderOptions, holderOptions, holderUnlessOwner } from './holder.ts'
-import { bySeat, hinted } from './settings.ts'
+import { bySeat } from './settings.ts'
 
 export const seatOptions = { ...holderOptions, ...exportOptions, ...signatureOption, ...writeOptions }
 export type SeatOptions = WriteOptions & HolderOptions
@@ -33,7 +33,9 @@ export async function actAsSeat(
   await asVerdict(async () => {
     const network = await openNetwork(options)
     const from =
-      (options.from ?? options.safe) ? requireFrom(options) : (await hinted(() => requireSeat(network, seatId))).owner
+      (options.from ?? options.safe)
+        ? requireFrom(options)
+        : (await withChainErrors(() => requireSeat(network, seatId))).owner
     const deps = { network, abi: eventsAndErrorsAbi, account: toAccount(from) }
     const by = await findSigner(network, options, seatId)
     const typedData = await findTypedData(by, holder => makePlan(deps, { holder })).catch(error => {
@@ -55,14 +57,14 @@ export async function planForSeat<F extends ActionFields, P extends ActionPlan>(
   values: ActionInput<F>,
 ): Promise<P & { seat: SeatView }> {
   const { network: chain, account } = deps
-  const seat = await hinted(() => requireSeat(chain, seatId))
+  const seat = await withChainErrors(() => requireSeat(chain, seatId))
   const holder = await holderUnlessOwner(account.address, seat, keys)
   const context: SeatContext = {
     chain,
     account: account.address,
     ownSeat: { seat, holder: holder && signingOnce(holder) },
   }
-  const plan = await hinted(() => planParsed(context, declared, values))
+  const plan = await withChainErrors(() => planParsed(context, declared, values))
   for (const call of plan.calls) if (!call.afterOthers) await simulate(deps, call)
   return { ...plan, seat }
 }
@@ -76,7 +78,7 @@ export async function exportTypedData(
 ): Promise<void> {
   const network = await openNetwork(options)
   const by = await findSigner(network, options, seatId)
-  const from = 'address' in by ? by.address : (await hinted(() => requireSeat(network, seatId ?? -1))).owner
+  const from = 'address' in by ? by.address : (await withChainErrors(() => requireSeat(network, seatId ?? -1))).owner
   await exportUnsigned(network, options, { from, calls: [], typedData, text, effects: {} })
 }
 

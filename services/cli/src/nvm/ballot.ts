@@ -8,10 +8,9 @@ import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { getAddress, isAddress } from 'viem'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
-import { manifestOf, type NetworkOptions, openNetwork } from '../shared/network.ts'
+import { manifestOf, type NetworkOptions, openNetwork, withChainErrors } from '../shared/network.ts'
 import { type HolderOptions, holderOf } from './holder.ts'
 import { parseSeatId, parseWhole, type RationaleOptions, rationaleOf } from './options.ts'
-import { hinted } from './settings.ts'
 
 export interface BallotOptions extends NetworkOptions, HolderOptions, RationaleOptions {
   decision: string
@@ -44,7 +43,7 @@ export async function ballotOf(options: BallotOptions): Promise<BallotFile> {
   const at = moduleIn(options)
   const { text, hash } = await rationaleOf(options)
   const network = options.rpc ? await openNetwork(options) : null
-  const seat = network && (await hinted(() => requireSeat(network, seatId)))
+  const seat = network && (await withChainErrors(() => requireSeat(network, seatId)))
   if (!seat && options.epoch === undefined)
     throw inputError(
       'no-epoch',
@@ -74,7 +73,7 @@ export async function ballotOf(options: BallotOptions): Promise<BallotFile> {
 export async function withEnd(ballot: BallotFile, options: BallotOptions): Promise<BallotFile> {
   const deadline = options.until === undefined ? undefined : parseUtcSeconds(options.until)
   const network = options.rpc ? await openNetwork(options) : null
-  return hinted(async () => {
+  return withChainErrors(async () => {
     if (network) return withCheckedDeadline(network, ballot, deadline)
     const withdrawals = parseWhole(options.withdrawals ?? '0', '--withdrawals', BigInt(MAX_WITHDRAWALS))
     return withDeadline(ballot, deadline, Number(withdrawals))

@@ -8,11 +8,10 @@ import { inputError } from '@nexus/kit/errors'
 import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { type Address, concat, type Hex } from 'viem'
 import { optional } from '../shared/fields.ts'
-import { type CommandNetwork, type NetworkOptions, openNetwork } from '../shared/network.ts'
+import { type CommandNetwork, type NetworkOptions, openNetwork, withChainErrors } from '../shared/network.ts'
 import { namesKey, type SignerOptions, signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { requireFrom } from '../shared/unsigned.ts'
-import { hinted } from './settings.ts'
 
 export interface HolderOptions extends SignerOptions, NetworkOptions {
   pem?: string
@@ -59,11 +58,11 @@ export async function findSigner(
 ): Promise<SeatHolder['by']> {
   if (options.wallet) return { kind: 'contract', address: parseAddress(options.wallet) }
   if (seatId !== undefined) {
-    const seat = await hinted(() => requireSeat(network, seatId))
+    const seat = await withChainErrors(() => requireSeat(network, seatId))
     if (!options.from || requireFrom(options) === seat.owner) return signerOfSeat(seat)
   }
   const address = requireFrom(options)
-  return { kind: (await hinted(() => readSafe(network, address))) ? 'contract' : 'account', address }
+  return { kind: (await withChainErrors(() => readSafe(network, address))) ? 'contract' : 'account', address }
 }
 
 /** Whether `--wallet` names a Safe, as far as the chain can be asked. */
@@ -71,7 +70,7 @@ export async function namesSafe(options: HolderOptions): Promise<boolean> {
   const { wallet, rpc } = options
   if (!wallet || !rpc) return false
   const network = await openNetwork(options)
-  return (await hinted(() => readSafe(network, parseAddress(wallet)))) !== null
+  return (await withChainErrors(() => readSafe(network, parseAddress(wallet)))) !== null
 }
 
 /** Takes the signatures that were made elsewhere. With `--wallet`, a key that owns that Safe adds its own. */
@@ -96,7 +95,7 @@ async function collectingHolder(options: HolderOptions, seatId: number | undefin
       `the key of seat ${seatId} has not signed the digest ${digest}: export and sign it again`,
     )
   }
-  return { by, sign: digest => hinted(() => sign(digest)) }
+  return { by, sign: digest => withChainErrors(() => sign(digest)) }
 }
 
 /** By signatures from elsewhere, or a key file; else by an account, for itself or for a contract. */

@@ -13,7 +13,7 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Address, isHex, size, zeroAddress } from 'viem'
 import { action } from '../shared/define.ts'
 import { flag, optional, required } from '../shared/fields.ts'
-import { openNetwork } from '../shared/network.ts'
+import { openNetwork, withChainErrors } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -33,7 +33,7 @@ import {
   viewDocument,
   viewText,
 } from './replacement.ts'
-import { byAnyone, hinted } from './settings.ts'
+import { byAnyone } from './settings.ts'
 
 export const replaceLostCommand = action({
   description:
@@ -132,7 +132,7 @@ export async function planStillHere(deps: Deps, seatId: number, keys: HolderOpti
     account: deps.account.address,
     kept: { seatId, sender, openHolder },
   }
-  const { calls, replacement } = await hinted(() => planParsed(context, keepSeatAction, {}))
+  const { calls, replacement } = await withChainErrors(() => planParsed(context, keepSeatAction, {}))
   for (const call of calls) await simulate(deps, call)
   return {
     calls,

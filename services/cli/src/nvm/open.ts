@@ -28,7 +28,6 @@ import { type HolderOptions, holderOf, namesSafe, signsApart } from './holder.ts
 import { parseSeatId, parseWhole, rationaleOf, rationaleOptions } from './options.ts'
 import { namesPayments, paymentOptions, planPayments } from './payments.ts'
 import { callRows, changeRows, citedRows, warningRows } from './rows.ts'
-import { hinted } from './settings.ts'
 
 const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
 
@@ -113,7 +112,7 @@ export async function planDecision(
     nonce: input.nonce ?? ((await takesSeveralRuns(input)) ? 0n : undefined),
     holder: signsApart(keys) || keys.wallet ? await holderOf(keys, input.seat) : undefined,
   }
-  const opening = await hinted(() => prepareProposeDecision(client, parameters))
+  const opening = await withChainErrors(() => prepareProposeDecision(client, parameters))
   if (namePayments(content.calls).length === 0) return showOpening(opening)
   return { ...showOpening(opening), after: () => warnOfLateTwins(safeTreasury(network), opening.decisionId) }
 }

@@ -6,11 +6,12 @@ import { messageText } from '@nexus/kit/message'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { flag, requiredList } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import { type Plan, simulate } from '../shared/write.ts'
 import { decisionRows } from './rows.ts'
-import { byAnyone, hinted } from './settings.ts'
+import { byAnyone } from './settings.ts'
 
 export const relay = transaction({
   description:
@@ -28,7 +29,9 @@ export const relay = transaction({
       isReasonPrivate: !publishReason,
       simulate: call => simulate(deps, call),
     }
-    const { calls, warnings, relays } = await hinted(() => planParsed(context, relayAction, { ballot: ballots }))
+    const { calls, warnings, relays } = await withChainErrors(() =>
+      planParsed(context, relayAction, { ballot: ballots }),
+    )
     const { effects, text } = showRelays(relays)
     const note = warnings[0] ? messageText(warnings[0]) : 'The reasons become public for ever.'
     return { calls, effects, text: publishReason ? `${text}\n${note}` : text }

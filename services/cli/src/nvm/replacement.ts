@@ -7,10 +7,10 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { toAccount } from 'viem/accounts'
 import { toCommandPlan } from '../shared/declared.ts'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { type HolderOptions, holderOf } from './holder.ts'
-import { hinted } from './settings.ts'
 
 export const replacementIn = async (file: string): Promise<Replacement> =>
   readReplacementFile(await readJson(file), file)
@@ -22,7 +22,7 @@ export async function prepare(
   file: string,
 ): Promise<Replacement> {
   await requireAbsent(file)
-  const { replacement, trial } = await hinted(() => draftReplacement(network, successor))
+  const { replacement, trial } = await withChainErrors(() => draftReplacement(network, successor))
   await simulate({ network, abi, account: toAccount(replacement.lostSeats) }, trial)
   await writeJson(file, replacementDocument(replacement))
   return replacement
@@ -53,7 +53,7 @@ export const replacementText = ({ successor, signatures }: Replacement): string 
 
 /** Announces the replacement with the signatures in the file. Anyone can send it. */
 export async function planAnnounce(deps: Deps, replacement: Replacement): Promise<Plan> {
-  const call = await hinted(() => planAnnouncement(deps.network, replacement))
+  const call = await withChainErrors(() => planAnnouncement(deps.network, replacement))
   await simulate(deps, call)
   return {
     calls: [call],
@@ -65,7 +65,7 @@ export async function planAnnounce(deps: Deps, replacement: Replacement): Promis
 /** Gives the seat to the announced successor. Anyone can send it, and needs no file. */
 export async function planComplete(deps: Deps): Promise<Plan> {
   const context = { chain: deps.network, account: deps.account.address }
-  const planned = await hinted(() => planParsed(context, completeReplacementAction, {}))
+  const planned = await withChainErrors(() => planParsed(context, completeReplacementAction, {}))
   const { replacement } = planned
   for (const call of planned.calls) await simulate(deps, call)
   return {

@@ -1,10 +1,5 @@
-import {
-  accreditedText,
-  HOW_TO_CONFIRM,
-  HOW_TO_REVOKE,
-  listAccredited,
-  toAccreditedJson,
-} from '@nexus/governance/grievance/accredited'
+import { HOW_TO_CONFIRM, HOW_TO_REVOKE } from '@nexus/deploy/doctor/remedy'
+import { accreditedText, listAccredited, toAccreditedJson } from '@nexus/governance/grievance/accredited'
 import { readSeatsWithStandIns, type SeatWithStandIn } from '@nexus/governance/lost-seats'
 import { endTogether, type SeatView, seatsMatchOwners } from '@nexus/governance/seats'
 import { formatUtcSeconds } from '@nexus/kit/time'

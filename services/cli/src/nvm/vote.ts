@@ -8,6 +8,7 @@ import { type PrepareVoteOnDecisionReturnType, prepareVoteOnDecision } from '@ne
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, optional, orName } from '../shared/fields.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { withProjectNames } from '../shared/project-names.ts'
 import type { WriteOptions } from '../shared/transact.ts'
@@ -19,7 +20,6 @@ import { type HolderOptions, holderUnlessOwner } from './holder.ts'
 import { DECISION, rationaleOptions } from './options.ts'
 import { showRelays } from './relay.ts'
 import { decisionRows } from './rows.ts'
-import { hinted } from './settings.ts'
 
 export const voteCommand = action({
   description:
@@ -111,7 +111,7 @@ async function planVote(
   keys: HolderOptions,
 ): Promise<Plan> {
   const { client, manifest } = network
-  const seat = await hinted(() => requireSeat(network, unsigned.seatId))
+  const seat = await withChainErrors(() => requireSeat(network, unsigned.seatId))
   const holder = (await holderUnlessOwner(account.address, seat, keys)) ?? undefined
   if (!holder && options.until !== undefined && !isExport(options))
     throw inputError(
@@ -120,7 +120,7 @@ async function planVote(
     )
   const deadlineAt = !holder || options.until === undefined ? undefined : parseUtcSeconds(options.until)
   const { publishReason } = options
-  const prepared = await hinted(() =>
+  const prepared = await withChainErrors(() =>
     prepareVoteOnDecision(client, { manifest, account, ...toVote(unsigned), holder, deadlineAt, publishReason }),
   )
   const { calls, decision, ballot } = prepared

@@ -49,7 +49,8 @@ export const watch = action({
       ...(manifestFile && { manifest: manifestFile }),
     })
     const { openDutyWatch } = await import('@nexus/lib/duties/watch/watch')
-    const watching = openDutyWatch(await open(), settings, open)
+    const { dutyCommands } = await import('../duties/command-line.ts')
+    const watching = openDutyWatch(await open(), settings, dutyCommands, open)
     if (!once) {
       const { lookUntilStopped } = await import('@nexus/runtime/alerts/telling')
       return lookUntilStopped('nvm-watch', settings.lookSeconds, watching)

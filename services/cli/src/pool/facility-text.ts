@@ -6,6 +6,7 @@ import { statedReplayText } from '@nexus/cover/sale/check-price'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { GetFacilityReturnType } from '@nexus/lib/actions/get-facility'
 import { listed, type Row, rows } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 
 const signed = (wad: bigint) => `${wad > 0n ? '+' : ''}${(Number(wad) / 1e16).toFixed(1)} %`
 
@@ -108,7 +109,7 @@ export function facilityText(facility: GetFacilityReturnType, more: readonly Row
         : [],
     ),
     ...(holding ? holdingRows(holding, asset) : []),
-    ...listed('note', holding ? describeDueRoll({ facility, holding }) : []),
+    ...listed('note', holding ? describeDueRoll({ facility, holding }).map(commandText) : []),
     ...more,
   ])
 }

@@ -3,7 +3,7 @@
 import { amountText, parseAmount } from '@nexus/actions/asset'
 import { createWiring } from '@nexus/actions/send-calls'
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
-import { planRoll } from '@nexus/cover/onchain/facilities/invest'
+import { planOrder, planRoll } from '@nexus/cover/onchain/facilities/invest'
 import { hasFacilities, isFacility } from '@nexus/cover/onchain/facilities/read'
 import { collectFromFacility, stopStandingOrder } from '@nexus/cover/onchain/holders/declared'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
@@ -13,7 +13,6 @@ import { inputError } from '@nexus/kit/errors'
 import { type DepositToFacilityParameters, prepareDepositToFacility } from '@nexus/lib/actions/deposit-to-facility'
 import { getFacility } from '@nexus/lib/actions/get-facility'
 import { prepareOpenFacility } from '@nexus/lib/actions/open-facility'
-import { prepareSetStandingOrder } from '@nexus/lib/actions/set-standing-order'
 import { connectSender } from '@nexus/lib/write'
 import { ensureDeployed, ensureSingletonFactory, ownArtifact } from '@nexus/runtime/chain/create2'
 import { identifyNetwork, type Note, readNotes, wholeName } from '@nexus/runtime/files/own-names'
@@ -23,6 +22,7 @@ import { planAction } from '../shared/declared.ts'
 import { flag, optional, optionalList, orName, required } from '../shared/fields.ts'
 import type { CommandNetwork } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
+import { commandText } from '../shared/remedies.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { TransactOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -174,7 +174,8 @@ export const roll = transaction({
       return { calls, effects: { facility, account }, text }
     }
     if (stop) return planOrderEnd(deps, facility, input)
-    const { calls, warnings } = await prepareSetStandingOrder(client, { ...sending(deps), facility, roll: true })
+    const { calls, warnings: advice } = await planOrder(await connectSender(client, sending(deps)), facility, true)
+    const warnings = advice.map(commandText)
     const text = orderText(calls.length > 0 ? 'Give a' : 'You already have a', facility, warnings)
     return { calls, effects: { facility, roll: true, warnings }, text }
   },

@@ -1,4 +1,5 @@
 /** Renders a group that shares a limit for the terminal. */
+
 import { amountText } from '@nexus/actions/asset'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
@@ -6,7 +7,7 @@ import type { GroupDescription, MemberDescription } from '@nexus/cover/onchain/s
 import { soldGroupWording } from '@nexus/cover/wording/group/sold'
 import { formatUtcSeconds as at } from '@nexus/kit/time'
 import { type Row, rows } from '../shared/output.ts'
-import { startAgainText } from './hints.ts'
+import { commandText } from '../shared/remedies.ts'
 import { partText, paysText } from './text.ts'
 
 /** A name is the seller's text, so it stays in quotes. */
@@ -44,7 +45,10 @@ export function lackingCapitalText(pool: PoolDescription, lackingAssets: bigint)
   const lack = `The pool lacks ${amountText(lackingAssets, pool.asset)} for its group`
   return pool.state === 'funding'
     ? `${lack}. Unless that is deposited before ${at(pool.startsAt)}, the cover cannot be sold`
-    : `${lack}, and deposits have closed, so the cover cannot be sold. ${startAgainText(pool.poolId)}`
+    : commandText({
+        reason: `${lack}, and deposits have closed, so the cover cannot be sold.`,
+        remedies: [{ name: 'endPool', value: pool.poolId }],
+      })
 }
 
 function moneyText({ asset, restFrom, restBy }: GroupDescription, member: MemberDescription): string {

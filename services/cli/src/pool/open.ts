@@ -4,7 +4,7 @@ import { amountArgument, amountText } from '@nexus/actions/asset'
 import { implausibleText } from '@nexus/cover/backtest/implausible'
 import { brakeText, readBrake } from '@nexus/cover/onchain/brake'
 import { combineModes } from '@nexus/cover/onchain/pools/basket'
-import { canListPools, listingAdvice } from '@nexus/cover/onchain/pools/listing'
+import { canListPools } from '@nexus/cover/onchain/pools/listing'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import {
   notComparedLines,
@@ -15,6 +15,7 @@ import {
   wouldHavePaidLines,
 } from '@nexus/cover/rehearsal/result'
 import { decodeDocument } from '@nexus/cover/terms/offer-document'
+import { listingAdvice } from '@nexus/deploy/doctor/remedy'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareRehearsedOpening } from '@nexus/lib/opening'

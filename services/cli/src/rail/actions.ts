@@ -11,6 +11,7 @@ import { feeSchema, MAX_PERIOD_DAYS, parseBudget } from '@nexus/governance/rail/
 import { type Rail, readRail } from '@nexus/governance/rail/read'
 import { readRailTables } from '@nexus/governance/treasury/rail'
 import { inputError } from '@nexus/kit/errors'
+import type { Advice } from '@nexus/kit/remedies'
 import type { Hex } from 'viem'
 import { parseProject } from '../round/chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from '../round/fields.ts'
@@ -31,6 +32,7 @@ import { parseJson } from '../shared/files.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { againOption, readTableOptions, tableOptions } from '../shared/payees.ts'
 import { parseHash } from '../shared/release.ts'
+import { commandText } from '../shared/remedies.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { byAnyone, railIn, railOptions, readProposalReference, textOf } from './options.ts'
@@ -41,7 +43,7 @@ const POOL = '0x5d1e8c07b94a2f63e0d7c5b81a3f96e24c0b7d58f1a9e3c62b04d7f85a1c0000
 const COVER = `${POOL.slice(0, -1)}2`
 const INDEX = '0x3c7b91e04a6d2f58b1c09e7a43d6f825b0e19c4a7d3f6b82e5a01c9d47f3b6e8'
 
-type Warn = (message: string) => void
+type Warn = (warning: Advice) => void
 
 interface Spec<A extends Fields, O extends Fields> {
   description: string
@@ -64,7 +66,7 @@ const proposal = <A extends Fields, O extends Fields>(spec: Spec<A, O>) =>
       const input = parsed as Input<A> & Input<O> & Input<typeof common & typeof againOption> // the fields given above
       const rail = await railIn(deps.network, input.rail)
       const warnings: string[] = []
-      const action = await spec.toAction(input, deps.network, rail, message => warnings.push(message))
+      const action = await spec.toAction(input, deps.network, rail, warning => warnings.push(commandText(warning)))
       const draft = { action, description: await textOf(input.description), citedAeps: input.cite, again: input.again }
       const plan = await planAndSave(deps, rail, draft, input.out)
       if (warnings.length === 0) return plan

@@ -3,9 +3,10 @@ import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { flag, optional, orName, required, withDefault } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
-import { byMember, hinted } from './options.ts'
+import { byMember } from './options.ts'
 
 export const attest = transaction({
   description:
@@ -24,8 +25,8 @@ export const attest = transaction({
     if ((holds === null) !== withdraw) throw inputError('usage', 'give either --holds with a level, or --withdraw')
     const { planSignature, readScene } = await import('@nexus/deploy/rail/projects')
     const json = await readJson(file)
-    const scene = await hinted(() => readScene(network, json, file, rail))
-    const { statement, calls } = await hinted(() => planSignature(scene, account.address, project, holds))
+    const scene = await withChainErrors(() => readScene(network, json, file, rail))
+    const { statement, calls } = await withChainErrors(() => planSignature(scene, account.address, project, holds))
     const text = rows(`${withdraw ? 'Withdraw your signature on' : 'Sign'} the height of ${printable(project)}`, [
       ['rail', `${scene.rail.id}, ${printable(scene.rail.name)}`],
       ['built by', statement.applicant],

@@ -12,9 +12,11 @@ import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
 import { getRailProposals } from '@nexus/lib/actions/get-rail-proposals'
 import type { Command } from 'commander'
 import type { Hex } from 'viem'
+import { commandLines } from '../shared/command-lines.ts'
 import { action, build, group } from '../shared/define.ts'
 import { optional, orName, required } from '../shared/fields.ts'
 import { look, lookOptions } from '../shared/look.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { writeMovements } from '../shared/payees.ts'
 import { withProjectNames } from '../shared/project-names.ts'
@@ -27,7 +29,7 @@ import { consent } from './consent.ts'
 import { memberCommands } from './members.ts'
 import { objectCommand } from './object.ts'
 import { open } from './open.ts'
-import { hinted, RAIL, railIn, railOptions, readProposalReference } from './options.ts'
+import { RAIL, railIn, railOptions, readProposalReference } from './options.ts'
 import { join, propose } from './propose.ts'
 import { recover } from './recover.ts'
 import { simulate } from './simulate.ts'
@@ -52,7 +54,7 @@ const show = query({
     const { client, manifest } = network
     if (input.proposal !== undefined) {
       const reference = await readProposalReference(network, input.rail ?? input.named, input.proposal)
-      const proposal = await hinted(() => getRailProposal(client, reference))
+      const proposal = await withChainErrors(() => getRailProposal(client, reference))
       return {
         document: describedDocument(proposal),
         text: await withProjectNames(network, proposal.calls, proposalText(proposal)),
@@ -65,7 +67,7 @@ const show = query({
       id => `Warning: cannot read proposal ${id}. For the cause: nexus rail show ${rail.id} --proposal ${id}`,
     )
     const recovery = await readRecovery(network, rail)
-    if (recovery) warnings.push(`Recovery: ${recoveryText(rail, recovery, nameConsenter(manifest))}`)
+    if (recovery) warnings.push(`Recovery: ${recoveryText(rail, recovery, commandLines, nameConsenter(manifest))}`)
     const { terms, lines } = await (await import('./terms.ts')).showTerms(network, rail)
     const tokens = listTokens(network, view.budget ? [view.budget.asset.address] : [])
     const timelockBalances = await readBalances(network, rail.timelock, tokens)

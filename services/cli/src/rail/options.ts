@@ -5,7 +5,6 @@ import { inputError } from '@nexus/kit/errors'
 import type { GetRailProposalParameters } from '@nexus/lib/actions/get-rail-proposal'
 import { optional, orName, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
-import { type Hints, withHints } from '../shared/hints.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import type { TransactSettings } from '../shared/transact.ts'
 
@@ -25,18 +24,9 @@ export const proposalField = required('proposal', PROPOSAL)
 export const byMember = { requires: railsOf, exportable: true } satisfies TransactSettings
 export const byAnyone = { ...byMember, sender: 'anyone' } satisfies TransactSettings
 
-const hints: Hints = {
-  'no-rail': ({ count }) =>
-    count === 0n ? 'open one with `nexus rail open`' : `choose one with --rail 1 to --rail ${count}`,
-  'no-description': () => 'give the reason for the proposal with --description',
-}
-
-/** Runs an action or a read, and names this group's flags in its errors. */
-export const hinted = <T>(work: () => Promise<T>): Promise<T> => withHints(hints, () => withChainErrors(work))
-
 /** @throws NexusError `no-rail`: there is none, or there are several and none is named */
 export const railIn = (network: CommandNetwork, text: string | undefined): Promise<Rail> =>
-  hinted(() => resolveRail(network, text))
+  withChainErrors(() => resolveRail(network, text))
 
 /** Parses the ID of a proposal, or reads its file, which also names the rail. @throws NexusError `bad-proposal`, `another-chain` */
 export async function readProposalReference(

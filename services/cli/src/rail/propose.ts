@@ -29,7 +29,7 @@ import { transact, writeOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
 import { exportOptions, isExport } from '../shared/unsigned.ts'
 import type { Deps, Plan } from '../shared/write.ts'
-import { byAnyone, byMember, CALLS, hinted, railIn, railOptions, textOf } from './options.ts'
+import { byAnyone, byMember, CALLS, railIn, railOptions, textOf } from './options.ts'
 import { checkReplaced } from './replaced.ts'
 import { contentRows, rawCalls } from './text.ts'
 
@@ -64,7 +64,9 @@ export async function planAndSave(
   out: string | undefined,
 ): Promise<Plan> {
   const { client, manifest } = network
-  const prepared = await hinted(() => prepareProposeToRail(client, { ...draft, rail: rail.id, manifest, account }))
+  const prepared = await withChainErrors(() =>
+    prepareProposeToRail(client, { ...draft, rail: rail.id, manifest, account }),
+  )
   const saved = prepared.proposals.map((plan, n) => ({
     ...showProposing(plan, nameConsenter(manifest)),
     proposal: plan.proposal,
@@ -162,7 +164,7 @@ export const join = action({
 /** @param member an address, or the number of a rail */
 async function draftAdmission(network: Deps['network'], member: string, input: JoinOptions) {
   const rail = await railIn(network, input.rail)
-  const account = parseAddress(await hinted(() => resolveMember(network, member)))
+  const account = parseAddress(await withChainErrors(() => resolveMember(network, member)))
   const admission = { kind: 'admit', accounts: [account] } as const
   const calls = await withChainErrors(() => planMembers(network, rail, admission, hashReason(input.reason)))
   return { rail, calls, description: `Admit ${account}: ${input.reason}` }

@@ -6,6 +6,7 @@ import { nameConsenter } from '@nexus/governance/rail/consenter'
 import { consentToRecovery } from '@nexus/governance/rail/declared/consent'
 import { completeRecovery, confirmPresence, requestRecovery } from '@nexus/governance/rail/declared/recovery'
 import { planRecoveryConsent, type RecoveryStep, readRecovery, recoveryText } from '@nexus/governance/rail/recovery'
+import { commandLines } from '../shared/command-lines.ts'
 import { type DeclaredSpec, declaredCommand, planAction } from '../shared/declared.ts'
 import { action, group } from '../shared/define.ts'
 import { flag, required } from '../shared/fields.ts'
@@ -16,7 +17,7 @@ import { reasonHashOf, reasonTextOf } from '../shared/reason.ts'
 import { transact } from '../shared/transact.ts'
 import type { Deps } from '../shared/write.ts'
 import { consentOptions, describeSending, isByAdmin } from './consent-options.ts'
-import { byAnyone, byMember, hinted, railIn, railOptions } from './options.ts'
+import { byAnyone, byMember, railIn, railOptions } from './options.ts'
 import { rawCalls } from './text.ts'
 
 /** Commands name the rail in their own words, and then tell how the recovery stands. */
@@ -31,7 +32,7 @@ const showing = (kind: RecoveryStep['kind'], title: string) =>
       text: `${title} of rail ${found.id}`,
       async after() {
         const recovery = await readRecovery(network, found)
-        return recovery ? recoveryText(found, recovery, nameConsenter(network.manifest)) : ''
+        return recovery ? recoveryText(found, recovery, commandLines, nameConsenter(network.manifest)) : ''
       },
     }),
   }) satisfies Partial<DeclaredSpec<typeof confirmPresence.fields, ActionPlan, typeof railOptions, { found: Rail }>>
@@ -61,7 +62,7 @@ const consent = action({
     const withdraw = input.withdraw === true
     async function planAsAdmin(deps: Deps) {
       const values = { rail, reason: await reasonTextOf(input), withdraw }
-      return hinted(() => planAction(deps, input, consentToRecovery, { values, isReasonPrivate: true }))
+      return withChainErrors(() => planAction(deps, input, consentToRecovery, { values, isReasonPrivate: true }))
     }
     if (isByAdmin(input)) return transact(input, planAsAdmin, byMember)
     const terms = { reasonHash: await reasonHashOf(input), withdraw }

@@ -9,7 +9,7 @@ import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
 import { declaredCommand, planAction } from '../shared/declared.ts'
 import { planIfDone } from '../shared/done-by-another.ts'
 import { oneOf, optional, required } from '../shared/fields.ts'
-import type { CommandNetwork } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { rows, shortenHex } from '../shared/output.ts'
 import { executeAgainOption } from '../shared/payees.ts'
 import { withProjectNames } from '../shared/project-names.ts'
@@ -18,7 +18,6 @@ import { requireFrom, signatureOption } from '../shared/unsigned.ts'
 import {
   byAnyone,
   byMember,
-  hinted,
   PROPOSAL_ID,
   proposalField,
   type RailOptions,
@@ -30,7 +29,7 @@ import { describedDocument, proposalText } from './text.ts'
 /** The proposal that a command names, and the fields by which a declared action names it. */
 export async function readProposal(network: CommandNetwork, input: RailOptions & { proposal: string }) {
   const reference = await readProposalReference(network, input.rail, input.proposal)
-  const found = await hinted(() => getRailProposal(network.client, reference))
+  const found = await withChainErrors(() => getRailProposal(network.client, reference))
   return { found, rail: `${found.rail.id}`, proposal: found.proposalId }
 }
 
@@ -62,7 +61,7 @@ const voteCommand = transaction({
         const about = await withProjectNames(network, found.calls, shortenHex(proposalText(found), SHOW))
         return {
           skipsSimulation: true,
-          readTypedData: () => hinted(() => readBallotTypedData(network, ballot)),
+          readTypedData: () => withChainErrors(() => readBallotTypedData(network, ballot)),
           effects: { proposalId, support, votes, reason: reason ?? null, proposal: describedDocument(found) },
           text: `${about}\n${rows('Vote', [['you cast', `${votesText(found.rail, votes)} ${support}${none}`]])}`,
           after: async () => '',
@@ -70,7 +69,7 @@ const voteCommand = transaction({
       },
     })
     if (!signature) return plan
-    const relayed = await hinted(() => planSignedVote(network, ballot, signature))
+    const relayed = await withChainErrors(() => planSignedVote(network, ballot, signature))
     return { ...plan, calls: [{ ...relayed, sentence: say('vote') }] }
   },
 })

@@ -8,6 +8,7 @@ import { build, group } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
 import { reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { prepareRelease } from '../shared/release.ts'
+import { commandText } from '../shared/remedies.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { feedCommands } from './feeds.ts'
@@ -36,7 +37,7 @@ const propose = transaction({
   },
   async plan(input, deps) {
     const { kind, release, source, template, versionText } = await prepareRelease(input)
-    const warnings = input.sbom === undefined ? [] : await checkSbom(input.sbom)
+    const warnings = input.sbom === undefined ? [] : (await checkSbom(input.sbom)).map(commandText)
     const publisher = deps.account.address
     const componentId = componentIdOf(kind, publisher, release.name, release.version)
     const call = template

@@ -2,6 +2,7 @@ import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { stateNames } from '@nexus/governance/decision'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { decodeErrorResult, type Hex, isHex } from 'viem'
+import { commandText } from './remedies.ts'
 
 interface Inner {
   errorName: string
@@ -43,11 +44,11 @@ export async function asVerdict<T>(act: () => Promise<T>): Promise<T> {
     const inner = reason === 'Nvm_CallFailed' ? innerError(args[1] ?? '') : null
     const because = inner && `${inner.errorName}(${inner.args.join(', ')})`
     // needs many modules, and most commands refuse nothing
-    const { refusalText } = await import('@nexus/lib/revert-messages')
+    const { explainRevert } = await import('@nexus/lib/reverts/explain')
     const text = inner
-      ? `Call ${args[0]} of the decision failed. ${refusalText(inner.errorName, inner.args)} (${inner.errorName})`
+      ? `Call ${args[0]} of the decision failed. ${commandText(explainRevert(inner.errorName, inner.args))} (${inner.errorName})`
       : reason
-        ? `${explanation ?? refusalText(reason, args)} (${reason})`
+        ? `${explanation ?? commandText(explainRevert(reason, args))} (${reason})`
         : error.message
     throw new NexusError(isForNow ? ExitCode.tryAgain : ExitCode.verification, 'refused', text, {
       details: { ...error.details, ...(because ? { because } : {}) },

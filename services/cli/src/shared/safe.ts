@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { createWiring, simulateCall, splitApproval } from '@nexus/actions/send-calls'
 import { type Call, encodeCall } from '@nexus/governance/call'
 import { planMark } from '@nexus/governance/signing/safe-mark'
-import { describeNextOwner, ensureMultiSend, planSafeStep, requireSafe } from '@nexus/governance/signing/safe-step'
+import { ensureMultiSend, planSafeStep, requireSafe, type SafeStep } from '@nexus/governance/signing/safe-step'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { type Address, isAddressEqual } from 'viem'
 import { withChainErrors } from './network.ts'
@@ -65,6 +65,10 @@ export async function planAsOwner(
   const next = describeNextOwner(step)
   return { ...own, nextStep: next, ...(!call && { unsentText: `${own.text}\n${next}` }) }
 }
+
+/** Says what happens next, while the transaction lacks approvals. */
+const describeNextOwner = ({ nonce, hash, approvals, threshold }: SafeStep): string =>
+  `The Safe has not made the calls yet: its transaction ${nonce} has ${approvals.length} of ${threshold} approvals. The next owner runs the same command, with --safe-tx ${hash}`
 
 /** Safe's codes for an approval and a signature that belong to another transaction. */
 const STALE_SIGNATURE = /\bGS02[56]\b/

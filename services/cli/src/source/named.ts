@@ -14,7 +14,6 @@ import {
 import { action } from '../shared/define.ts'
 import { jsonOption, optional, optionalList, required } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
-import { withFlagNames } from '../shared/flag-names.ts'
 import { emit, listed, type Row, rows } from '../shared/output.ts'
 import { readPracticeClock } from '../shared/practice.ts'
 import { askingOf, readChoices, splitSetting } from './asking.ts'
@@ -71,13 +70,14 @@ export const check = action({
     const catalogue = loadCatalogue()
     const source = namedSource(catalogue, input.name)
     const choices = await readChoices(source, (input.settings ?? []).map(splitSetting))
-    const { findings, isComplete } = await withFlagNames(checkOptions, async () => {
+    const check = async () => {
       if (isTrackSource(source)) return checkTracks(source, askingOf(catalogue, input, await readPracticeClock(input)))
       if (!source.service.isGrid)
         return checkDrift(source, choices, askingOf(catalogue, input, await readPracticeClock(input)))
       const { checkGrid } = await import('../grid/check.ts')
       return checkGrid(source, bindSource(source, { ...exampleChoices(source.service), ...choices }).choices, input)
-    })
+    }
+    const { findings, isComplete } = await check()
     emitFindings(input.json === true, findings, { isComplete })
   },
 })

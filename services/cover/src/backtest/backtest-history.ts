@@ -70,7 +70,7 @@ export async function backtestHistory(study: Study): Promise<Report> {
     unused: [
       ...facts.unused,
       ...(isDetrended && found.trends.every(trend => trend === null)
-        ? ['`detrend` has no effect: a trend needs 10 years']
+        ? ['detrend has no effect: a trend needs 10 years']
         : []),
     ],
     premium: found.counted === 0 ? null : premiumOf(found.expectedLoss.assets, limit.assets, listPlainLoadings(design)),

@@ -26,7 +26,7 @@ export function detrended({ formula, seasons, ...phase }: BacktestPhase): Backte
 const CHANGE_DECIMALS = 4
 
 /** Reads `-10 %` as a change in millionths. @throws NexusError `bad-change` */
-export function parseChange(text: string, place = '--climate-change'): bigint {
+export function parseChange(text: string, place = 'climateChange'): bigint {
   const [, sign, number = ''] = /^([+-])(\d{1,3}(?:\.\d{1,4})?) ?%$/.exec(text.trim()) ?? []
   const change = sign === undefined ? 0n : scaleDecimal(number, CHANGE_DECIMALS)
   if (change === 0n || (sign === '-' && change >= 100n * 10n ** BigInt(CHANGE_DECIMALS)))

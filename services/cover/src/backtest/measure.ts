@@ -63,7 +63,7 @@ export async function measureHistory(study: Study): Promise<Measured> {
     },
   })
   if (!namesCode(study) && history.source.adapter === 'csv') refuseDatedMonths(fileName(file), history.dataset)
-  const option = study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'
+  const option = study.design.file === null ? 'maxMissingDays' : 'maxMissingDays in the design'
   if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
     throw inputError(
       'no-effect',

@@ -12,6 +12,8 @@ export interface Measured {
   parts?: Past['parts']
   /** Of a term sheet: how the index of a past season came about. Phases count from 0. */
   trace?(phase: number, year: number): Trace
+  /** Of a term sheet: whether a known fault of its reader touches the history. */
+  isMisread?: boolean
   cover: BacktestInput
   dataset: Dataset
   /** The indexes of a changed history, such as a detrended one, by the same code. The fallback's history stays as it is. */

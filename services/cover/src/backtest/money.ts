@@ -17,7 +17,7 @@ const AMOUNT = /^(\p{L}{2,10}|\p{L}{0,3}\p{Sc})? ?(\d[\d.,'’ ]*?) ?(\p{L}{2,10
  * @param place what the amount is, for messages
  * @throws NexusError `bad-amount`
  */
-export function parseMoney(text: string, place = '--limit'): Money {
+export function parseMoney(text: string, place = 'limit'): Money {
   const refuse = (problem: string) => inputError('bad-amount', `${place}: ${problem}`, { text })
   const [, before, written = '', after] = AMOUNT.exec(text.replace(/\s+/g, ' ').trim()) ?? []
   const currency = before ?? after

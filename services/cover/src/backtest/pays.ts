@@ -47,7 +47,7 @@ const refuse = (problem: string, details: Record<string, unknown> = {}) => input
  * @param place where the rule stands, for messages
  * @throws NexusError `bad-pays`
  */
-export function parsePays(text: string, index: IndexUnit, place = '--pays', maxKnots = MAX_KNOTS): Formula {
+export function parsePays(text: string, index: IndexUnit, place = 'pays', maxKnots = MAX_KNOTS): Formula {
   try {
     return read(text, index, maxKnots)
   } catch (error) {

@@ -67,7 +67,7 @@ export function aggregatePortfolio(
   const mean = (amounts: readonly bigint[]) =>
     amounts.length === 0 ? 0n : amounts.reduce((sum, assets) => sum + assets, 0n) / BigInt(amounts.length)
   const limit = { ...first.design.limit, assets: all }
-  const retained = retain === null ? null : inLimit(retain, limit, '`retain`')
+  const retained = retain === null ? null : inLimit(retain, limit, 'retain')
   const paid = years.map(({ assets }) => paidOf(first, assets))
   const ceded = paid.map(assets => (retained && assets > retained.assets ? assets - retained.assets : 0n))
   return {

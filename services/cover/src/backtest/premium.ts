@@ -23,7 +23,7 @@ const LOADING = /^([^:]+): ?(?:([\d.,]+) ?% of (?:the )?(?:expected )?(loss|limi
  * @param where it stands, for messages
  * @throws NexusError `bad-loading`, `bad-amount`
  */
-export function parseLoading(text: string, limit: Money, where = '--add'): Loading {
+export function parseLoading(text: string, limit: Money, where = 'loadings'): Loading {
   const place = `${where} "${text}"`
   const refuse = (problem: string) => inputError('bad-loading', `${place}: ${problem}`, { loading: text })
   const [, name = '', percentage, base, amount] = LOADING.exec(text.replace(/\s+/g, ' ').trim()) ?? []

@@ -6,7 +6,6 @@ import type { Design } from '../design/design.ts'
 import { canUpgrade } from '../design/reader-faults.ts'
 import { readWritten } from '../sheet/fit-history.ts'
 import { measureSheet } from '../sheet/measure.ts'
-import { isMisreading } from '../sheet/misread.ts'
 import { EXPRESSION } from '../sheet/schema.ts'
 import { backtest } from './backtest.ts'
 import { namesCode } from './earlier-code.ts'
@@ -36,9 +35,9 @@ export async function requireTodaysResult(study: Study, measured: Measured): Pro
 const MISREADING_ADAPTERS = ['temperature-csv', 'river-csv']
 
 /** Of many stations, only those that a known fault can have touched are read twice. */
-function canDiffer({ catalogue, design, station }: Study, { facts }: Measured): boolean {
+function canDiffer({ catalogue, design, station }: Study, { facts, isMisread = false }: Measured): boolean {
   if (design.sheet && facts.code.source.codeHash === catalogue.source(VARIABLES).codeHash) return false
-  if (design.sheet) return station === undefined || (facts.codeWarnings ?? []).some(isMisreading)
+  if (design.sheet) return station === undefined || isMisread
   if (!canUpgrade(design) || design.gauges || !MISREADING_ADAPTERS.includes(facts.code.source.adapter)) return false
   return station === undefined || !/ in (?:°C|m),/.test(facts.understood)
 }

@@ -2,8 +2,9 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { readSettings } from '@nexus/evidence/packs/index-run'
 import { canonicalJson } from '@nexus/kit/canonical'
-import { inputError } from '@nexus/kit/errors'
 import type { Params } from '@nexus/kit/observation'
+import { refusal } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import type { Report } from '../backtest/report.ts'
 import { withDesignPack } from '../marketplace/design.ts'
 import { mainSource } from '../sheet/sources.ts'
@@ -48,10 +49,13 @@ export function feedSource(
   const options = { ...lasting, ...ofStation }
   if (fallback === null) return { adapter: source.adapter, options }
   const refuse = (problem: string) =>
-    inputError(
-      'fallback',
-      `${fallback.source} cannot stand in on chain: ${problem}. Or add \`withoutFallback\`: then nothing is paid if the station misses more than ${design.maxMissingDays} days`,
-    )
+    refusal('fallback', `${fallback.source} cannot stand in on chain: ${problem}`, {}, [
+      orByInput(
+        'add',
+        'withoutFallback',
+        `: then nothing is paid if the station misses more than ${design.maxMissingDays} days`,
+      ),
+    ])
   if (source.adapter !== 'csv' || !Object.hasOwn(model.paramSchema.properties ?? {}, 'fallbackAfterDays'))
     throw refuse('this works for tables of rain by day, and indexes of rain')
   const ofFallback = source.normaliseOptions(readSettings(fallback.settings, model, source).options)

@@ -4,6 +4,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { THIRD_RELEASE, withVersions } from '@nexus/evidence/packs/versions'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { refusal, remediesOf } from '@nexus/kit/refusal'
 import { UNKNOWN_UNIT } from '../backtest/earlier-code.ts'
 import { indexPhases, readHistory } from '../backtest/history/seasons.ts'
 import { hasSeveralStations, stationTables } from '../backtest/history/station-tables.ts'
@@ -91,7 +92,7 @@ export async function suggestRules(
     const { name } = table
     const rules = await rulesFrom(tableBytes(table)).catch(error => {
       throw error instanceof NexusError
-        ? inputError(error.code, `${name}: ${error.message}`, error.details, error)
+        ? refusal(error.code, `${name}: ${error.message}`, error.details, remediesOf(error))
         : error
     })
     places.push({ name, pays: rules.length === 1 ? (rules[0] ?? '') : rules })

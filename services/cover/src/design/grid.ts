@@ -1,4 +1,5 @@
 /** The product and the cells behind a cover whose history was cut from a grid. */
+
 import {
   describeCells,
   describeProduct,
@@ -9,6 +10,7 @@ import {
   originConflict,
 } from '@nexus/evidence/packs/grid-origin'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import type { Report } from '../backtest/report.ts'
 import type { Design } from './design.ts'
 import { requireSource } from './sale.ts'
@@ -30,11 +32,9 @@ export function withGrid<T extends { design: Design; file: string; bytes: Uint8A
         ? `has no place "${absent.name}"`
         : originConflict(found, named)
   if (problem !== null)
-    throw inputError(
-      'other-grid',
-      `${file} ${problem}. Cut it again with nexus grid cut --terms ${design.file}, or remove "grid" from the design`,
-      { file },
-    )
+    throw refusal('other-grid', `${file} ${problem}: remove "grid" from the design`, { file }, [
+      { name: 'cutGrid', value: `${design.file}`, isAlternative: true },
+    ])
   return { ...study, design: { ...design, grid: isListed ? found : named } }
 }
 

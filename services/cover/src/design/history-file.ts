@@ -1,4 +1,5 @@
 /** Fetches the past of any number of places into a file. Only one place is in memory, and an interrupted run continues. */
+
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { rename } from 'node:fs/promises'
@@ -6,6 +7,7 @@ import { dirname, join } from 'node:path'
 import type { NamedSource } from '@nexus/evidence/packs/named-sources'
 import { syncNames, writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { withText } from '@nexus/kit/refusal'
 import { DAY } from '@nexus/kit/time'
 import { type Checkpoint, hashKey, openCheckpoint } from '../backtest/node/checkpoint.ts'
 import { hashFiles } from '../backtest/node/history-files.ts'
@@ -127,5 +129,5 @@ function requireNoFailure(failures: readonly Failure[], saved: number, all: numb
   if (others.length > 0) lines.push(`These failed too: ${others.join(', ')}`)
   const remedy = isAboutPlace(cause) ? 'Correct or remove those that failed, and run' : 'Run'
   if (saved > 0) lines.push(`${saved} of ${all} places are saved in ${folder}. ${remedy} the same command to continue`)
-  throw new NexusError(cause.exitCode, cause.code, lines.join('\n'), { details: { ...cause.details, failed }, cause })
+  throw withText(cause, lines.join('\n'), { ...cause.details, failed })
 }

@@ -1,4 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput, orByInput } from '@nexus/kit/remedies'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { missingText } from '../backtest/documents/findings.ts'
@@ -193,10 +195,10 @@ export function createPoolFile(pool: {
   const parts = offers.flatMap<{ terms: TermsJson }>(offer => offer.parts ?? [offer])
   const buyBy = Math.min(...parts.map(({ terms }) => parseUtcSeconds(terms.window.from) - terms.waitingSeconds))
   if (startsAt >= buyBy)
-    throw inputError(
-      'too-late',
-      `the cover has to be bought by ${formatUtcSeconds(buyBy)}, before the sales begin: choose an earlier \`startsAt\`, or fewer \`waitingDays\``,
-    )
+    throw refusal('too-late', `the cover has to be bought by ${formatUtcSeconds(buyBy)}, before the sales begin`, {}, [
+      byInput('choose fewer', 'waitingDays'),
+      orByInput('an earlier', 'startsAt'),
+    ])
   return {
     version: 1,
     asset,

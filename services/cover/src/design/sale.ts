@@ -1,4 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput, type Input, orByInput } from '@nexus/kit/remedies'
 import type { Report } from '../backtest/report.ts'
 import { isSheet } from '../sheet/schema.ts'
 import { requireClosingRows } from './closing-rows.ts'
@@ -37,14 +39,18 @@ export function checkSale(design: Design, options: SaleOptions): CheckedSale {
     design.written.feed !== undefined
   const minEql = requireWhole('minEql', options.minEql ?? (design.uncertainty === null || isDescribed ? 1 : 2), 1, 4)
   if (design.uncertainty === null && minEql > 1)
-    throw inputError(
+    throw refusal(
       'eql-out-of-reach',
-      `evidence reaches level ${minEql} only if the design says how far off a measurement can be: add "uncertainty": { "value": "±5 %", "source": "…" }, or leave out \`minEql\``,
+      `evidence reaches level ${minEql} only if the design says how far off a measurement can be: add "uncertainty": { "value": "±5 %", "source": "…" }`,
+      {},
+      [orByInput('leave out', 'minEql')],
     )
   if (minEql === 4 && design.gauges === null)
-    throw inputError(
+    throw refusal(
       'eql-out-of-reach',
-      'evidence reaches level 4 only with signed readings of field stations: add gauges to the design, or use `minEql` 3',
+      'evidence reaches level 4 only with signed readings of field stations: add gauges to the design',
+      {},
+      [orByInput('use', 'minEql', ' 3')],
     )
   return {
     year,
@@ -58,9 +64,11 @@ export function checkSale(design: Design, options: SaleOptions): CheckedSale {
 /** A back-test with the design as it is sold. @throws NexusError `eql-out-of-reach` */
 export function reportForSale(report: Report, { minEql, withoutFallback }: CheckedSale): Report {
   if (minEql > 2 && report.isWeak)
-    throw inputError(
+    throw refusal(
       'eql-out-of-reach',
-      `${report.source} has readings that its own service calls weaker, and evidence on them reaches level 2: leave out \`minEql\``,
+      `${report.source} has readings that its own service calls weaker, and evidence on them reaches level 2`,
+      {},
+      [byInput('leave out', 'minEql')],
     )
   const { windMinutes = 1, feed } = report.design.written
   if (windMinutes !== 1 && (feed || Object.values(report.readers ?? {}).some(({ options }) => options['points'])))
@@ -87,8 +95,10 @@ export function requireSource(
     )
 }
 
-function requireWhole(name: string, value: number, min: number, max: number): number {
+function requireWhole(name: Input, value: number, min: number, max: number): number {
   if (Number.isInteger(value) && value >= min && value <= max) return value
   const kind = typeof value === 'number' || value === undefined ? '' : `, not a value of type ${typeof value}`
-  throw inputError('usage', `invalid \`${name}\` "${value}": expected a whole number from ${min} to ${max}${kind}`)
+  throw refusal('usage', `expected a whole number from ${min} to ${max}${kind}, and got "${value}"`, {}, [
+    byInput('correct', name),
+  ])
 }

@@ -1,5 +1,6 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import type { IndexUnit } from '../backtest/pays.ts'
 import { exampleSheets } from '../sheet/examples.ts'
 import { sectorTemplates } from './sectors.ts'
@@ -90,11 +91,14 @@ export function suggestPays(
 ): Record<string, string> {
   const worst = [...indexes].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
   if (side === 'more') worst.reverse()
+  const remedies = [byInput('say it with', 'pays')]
   const [first, last] = [worst[0], worst.at(-1)]
   if (first === undefined || last === undefined || indexes.length < MIN_YEARS)
-    throw inputError(
+    throw refusal(
       'too-few-years',
-      `the history has ${indexes.length} ${indexes.length === 1 ? 'year' : 'years'} with a result, too few to suggest a payout: say it with --pays`,
+      `the history has ${indexes.length} ${indexes.length === 1 ? 'year' : 'years'} with a result, too few to suggest a payout`,
+      {},
+      remedies,
     )
   const one = 10n ** BigInt(decimals)
   const spread = first < last ? last - first : first - last
@@ -106,10 +110,7 @@ export function suggestPays(
     return [rounded, share]
   })
   if (new Set(found.map(([value]) => value)).size < found.length)
-    throw inputError(
-      'too-few-years',
-      'the bad years of the history are too much alike to suggest a payout: say it with --pays',
-    )
+    throw refusal('too-few-years', 'the bad years of the history are too much alike to suggest a payout', {}, remedies)
   const words = shape === 'ramp' ? '' : side === 'less' ? 'up to ' : 'from '
   return Object.fromEntries(
     found.map(([value, share]) => [`${words}${trimDecimal(unscaleDecimal(value, decimals))} ${unit}`, share]),

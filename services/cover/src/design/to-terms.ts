@@ -7,6 +7,8 @@ import { withVersions } from '@nexus/evidence/packs/versions'
 import { inputError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
 import { formulaId } from '@nexus/kit/formula'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 import type { Money } from '../backtest/money.ts'
 import type { Report } from '../backtest/report.ts'
@@ -65,9 +67,11 @@ export function createPhaseTerms(catalogue: Catalogue, report: Report, phase: De
   const edition = editionWithPublishers(recipe.datasetVersion, listPublishers(design.written, recipe))
   const feed = { ...recipe, datasetVersion: editionForDesign(edition, design.written.pack) }
   if (sale.minEql > 1 && findVouchingPack(catalogue, feed) === null)
-    throw inputError(
+    throw refusal(
       'eql-out-of-reach',
-      `no pack lists the source "${feed.source.dataset}" as it is described here, so evidence on it has level 1: leave out \`minEql\``,
+      `no pack lists the source "${feed.source.dataset}" as it is described here, so evidence on it has level 1`,
+      {},
+      [byInput('leave out', 'minEql')],
     )
   const first = design.phases[0]?.season ?? phase.season
   const days = seasonDays(phase.season, sale.year + yearsAfter(first, phase.season))

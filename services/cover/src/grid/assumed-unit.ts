@@ -1,5 +1,7 @@
 /** Maps of rain in floating point often state no unit. They are read as mm only if their names and their values leave no doubt. */
-import { inputError } from '@nexus/kit/errors'
+
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import type { Grid } from './grid.ts'
 import type { Period } from './steps.ts'
 
@@ -55,10 +57,9 @@ export class AssumedUnit {
             ? 'the values are whole numbers, which can be tenths'
             : null
     if (doubt !== null)
-      throw inputError(
-        'unknown-unit',
-        `${file} states no unit for rain, and ${doubt}: add \`unit\`, such as mm, "0.1 mm", in, m or mm/h`,
-      )
+      throw refusal('unknown-unit', `${file} states no unit for rain, and ${doubt}`, {}, [
+        byInput('add', 'unit', ', such as mm, "0.1 mm", in, m or mm/h'),
+      ])
   }
 
   #see(values: Float64Array): void {

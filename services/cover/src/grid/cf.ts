@@ -1,4 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { readTimeAxis } from './cf-time.ts'
 import { type Attributes, type Block, degreeAxes, type Grid } from './grid.ts'
 
@@ -129,10 +131,10 @@ function chooseVariable(known: readonly CfVariable[], wanted: string | null): Cf
   const rain = known.filter(({ name }) => RAIN.test(name))
   const [only, ...more] = known.length === 1 ? known : rain
   if (only !== undefined && more.length === 0) return only
-  throw inputError(
+  throw refusal(
     known.length === 0 ? 'bad-grid' : 'which-variable',
-    known.length === 0
-      ? 'the file has no variable with latitude and longitude'
-      : `the file has several variables: add \`variable\` with one of: ${names}`,
+    known.length === 0 ? 'the file has no variable with latitude and longitude' : 'the file has several variables',
+    {},
+    known.length === 0 ? [] : [byInput('add', 'variable', ` with one of: ${names}`)],
   )
 }

@@ -54,6 +54,6 @@ function parseReply<T>(schema: z.ZodType<T>, { url, bytes }: { url: string; byte
 
 function explainLogin(error: unknown): never {
   if (!(error instanceof NexusError) || ![401, 403].includes(Number(error.details['status']))) throw error
-  const advice = "Check the token in `login`, and accept the dataset's licence on its page in the Climate Data Store"
+  const advice = "Check the token of your login, and accept the dataset's licence on its page in the Climate Data Store"
   throw inputError('source-refused', `${error.message}. ${advice}`, error.details)
 }

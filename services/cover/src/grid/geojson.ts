@@ -1,5 +1,7 @@
 import { basename } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { plainName } from '@nexus/kit/tables/dialect'
 import type { Place } from './grid.ts'
 import type { Polygon } from './polygons.ts'
@@ -66,8 +68,11 @@ function featureNames(features: readonly Feature[], file: string, nameField: str
   const isUnique = (names: readonly string[]) => new Set(names.map(plainName)).size === names.length
   const ask = (problem: string) => {
     const choices = complete.filter(key => isUnique(valuesOf(key)))
-    const advice = choices.length > 0 ? `add \`nameField\` with one of: ${choices.join(', ')}` : 'give each area a name'
-    return inputError('which-name', `${file}: ${problem}: ${advice}`, { file, choices })
+    if (choices.length === 0)
+      return refusal('which-name', `${file}: ${problem}: give each area a name`, { file, choices })
+    return refusal('which-name', `${file}: ${problem}`, { file, choices }, [
+      byInput('add', 'nameField', ` with one of: ${choices.join(', ')}`),
+    ])
   }
   const finestFirst = keys.filter(key => valuesOf(key).some(Boolean)).sort((a, b) => levelOf(b) - levelOf(a))
   const key = nameField ?? NAMES.flatMap(pattern => finestFirst.filter(one => pattern.test(one)))[0]

@@ -1,6 +1,8 @@
 import { basename } from 'node:path'
 import { createDownloader, type Downloader } from '@nexus/evidence/packs/downloader'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { degreeAxes, type Grid, nearestIndex } from './grid.ts'
 import { INTEGERS, NAMED_VARIABLES, variableInName } from './known-products.ts'
 
@@ -92,10 +94,9 @@ export async function openGeoTiff(
 function variableByName(name: string): string {
   const found = variableInName(name)
   if (found !== null) return found
-  throw inputError(
-    'which-variable',
-    `nothing in ${name} says what it measures: add \`variable\` with ${NAMED_VARIABLES.join(', ')} or another name`,
-  )
+  throw refusal('which-variable', `nothing in ${name} says what it measures`, {}, [
+    byInput('add', 'variable', ` with ${NAMED_VARIABLES.join(', ')} or another name`),
+  ])
 }
 
 type Tags = Readonly<Record<string, unknown>>

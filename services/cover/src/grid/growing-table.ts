@@ -1,7 +1,10 @@
 /** The table of a download. It is saved as it grows, so that the next run continues after any end of this one. */
+
 import { findPlace, type GridProduct, originConflict } from '@nexus/evidence/packs/grid-origin'
 import { writeFileDurably } from '@nexus/kit/durable'
-import { inputError, type NexusError, tryAgainError } from '@nexus/kit/errors'
+import { inputError, type NexusError } from '@nexus/kit/errors'
+import { tooEarly } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import type { Area } from './areas.ts'
 import { asCutBefore } from './cells.ts'
 import { type Cut, valuesFor } from './cut.ts'
@@ -116,10 +119,11 @@ const MAX_GAPS_SHOWN = 3
 
 export function gapError(source: string, gaps: readonly string[], out: string): NexusError {
   const more = gaps.length > MAX_GAPS_SHOWN ? ', and more' : ''
-  return tryAgainError(
+  return tooEarly(
     'source-gap',
-    `${source} lacks ${gaps.slice(0, MAX_GAPS_SHOWN).join(', ')}${more}, which should be there. What was fetched is in ${out}. Run the command again later, or choose other months with \`from\` and \`to\``,
+    `${source} lacks ${gaps.slice(0, MAX_GAPS_SHOWN).join(', ')}${more}, which should be there. What was fetched is in ${out}. Run the command again later`,
     { gaps },
+    [orByInput('choose other months with', ['from', 'to'])],
   )
 }
 

@@ -7,6 +7,8 @@ import {
   originConflict,
 } from '@nexus/evidence/packs/grid-origin'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { sourceOfProduct } from './products.ts'
 
 /**
@@ -25,7 +27,9 @@ export function gridInDocument(json: unknown, file: string, source: string | nul
   for (const origin of others) {
     const conflict = originConflict(known, origin)
     if (conflict !== null)
-      throw inputError('mixed-grids', `${file} names several grids: one ${conflict}. Choose one with \`source\``)
+      throw refusal('mixed-grids', `${file} names several grids: one ${conflict}`, {}, [
+        byInput('choose one with', 'source'),
+      ])
     known.places.push(...origin.places.filter(({ name }) => findPlace(known, name) === undefined))
   }
   if (known.places.length === 0) throw inputError('no-grid', `${file} names a grid, but no cells`, { file })

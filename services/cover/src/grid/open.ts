@@ -1,5 +1,6 @@
 import { open } from 'node:fs/promises'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { refusal, remediesOf } from '@nexus/kit/refusal'
 import { cfGrid } from './cf.ts'
 import type { Grid } from './grid.ts'
 
@@ -14,8 +15,7 @@ export async function openGrid(path: string, variable: string | null): Promise<G
     if (begins(0x49, 0x49) || begins(0x4d, 0x4d))
       return await (await import('./geotiff.ts')).openGeoTiff(path, variable)
   } catch (cause) {
-    if (cause instanceof Error && cause.name === 'NexusError')
-      throw inputError('bad-grid', `${path}: ${cause.message}`, { path }, cause)
+    if (cause instanceof NexusError) throw refusal('bad-grid', `${path}: ${cause.message}`, { path }, remediesOf(cause))
     throw inputError(
       'bad-grid',
       `${path} is damaged, or no grid that is read here: ${(cause as Error).message}`,

@@ -1,7 +1,10 @@
 /** Decides what the values of a grid mean: by the user's answer, a known product, or the file's own words. Otherwise it asks. */
+
 import { basename } from 'node:path'
 import { type GridProduct, UNNAMED_PRODUCT } from '@nexus/evidence/packs/grid-origin'
 import { inputError, type NexusError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { DAY_MS, HOUR_MS } from '@nexus/kit/time'
 import { namesPlainRain } from './assumed-unit.ts'
 import { type Grid, sizeField } from './grid.ts'
@@ -79,7 +82,9 @@ export function decideReading(grid: Grid, file: string, steps: Steps, answers: A
   const { factor, name: unit } = splitFactor(answers.unit ?? (stated || (known?.unit ?? '')))
   const scale = grid.metadata?.variable['scale_factor'] ?? 1
   if (answers.unit && factor !== 1 && scale !== 1)
-    throw inputError('usage', `${file} states a scale of ${scale}, which is applied: leave out the factor in \`unit\``)
+    throw refusal('usage', `${file} states a scale of ${scale}, which is applied`, {}, [
+      byInput('leave out the factor in', 'unit'),
+    ])
   if (!(factor > 0)) throw inputError('unknown-unit', `invalid unit "${answers.unit ?? stated}": its factor is 0`)
   const answer = parseMeaning(answers.values ?? null)
   const step = steps.step ?? known?.step ?? singleStep(grid, file, unit, answer)
@@ -116,7 +121,7 @@ export function decideReading(grid: Grid, file: string, steps: Steps, answers: A
     isRain,
     convert: (value, ms) => convert(value * factor, ms),
     isUnitAssumed,
-    notes: isUnitAssumed ? ['The maps state no unit, and are read as mm. If they have another, add `unit`.'] : [],
+    notes: isUnitAssumed ? ['The maps state no unit, and are read as mm. If they have another, give their unit.'] : [],
   }
 }
 
@@ -124,28 +129,25 @@ const attribute = ({ metadata }: Grid, key: string): string => `${metadata?.vari
 
 function parseMeaning(text: string | null): Meaning | null {
   if (text === null || Object.hasOwn(MEANINGS, text)) return text as Meaning | null // checked on this line
-  throw inputError('usage', `invalid \`values\` "${text}"; use one of: ${Object.keys(MEANINGS).join(', ')}`)
+  throw inputError('usage', `invalid meaning of the values "${text}"; use one of: ${Object.keys(MEANINGS).join(', ')}`)
 }
 
 function productName(known: KnownProduct | null, answer: string | null, file: string) {
   const own = { product: known?.name ?? UNNAMED_PRODUCT, ...(known?.version && { version: known.version }) }
   if (answer === null) return own
   const [, product = '', version] = /^(.+?)(?: +v?(\d\S*))?$/s.exec(answer.trim()) ?? []
-  if (product === '')
-    throw inputError('usage', 'invalid `product`: expected a name and a version, such as "TAMSAT 3.1"')
+  if (product === '') throw inputError('usage', 'invalid product: expected a name and a version, such as "TAMSAT 3.1"')
   const isSame = product.toLowerCase() === known?.name.toLowerCase()
   if (known?.version !== undefined && !(isSame && version?.startsWith(known.version)))
-    throw inputError('usage', `${file} is of ${known.name} ${known.version}: leave out \`product\``)
+    throw refusal('usage', `${file} is of ${known.name} ${known.version}`, {}, [byInput('leave out', 'product')])
   return { product: isSame ? own.product : product, ...(version && { version }) }
 }
 
 /** The error that asks what the values are. `details.choices` has the answers that make sense. */
 export const askMeaning = (problem: string, choices: readonly Meaning[]): NexusError =>
-  inputError(
-    'which-values',
-    `${problem}. Add \`values\` with one of: ${choices.map(name => `${name} (${MEANINGS[name]})`).join(', ')}`,
-    { choices },
-  )
+  refusal('which-values', problem, { choices }, [
+    byInput('add', 'values', ` with one of: ${choices.map(name => `${name} (${MEANINGS[name]})`).join(', ')}`),
+  ])
 
 function requireAmong({ grid, answer }: Subject, choices: readonly Meaning[]): void {
   if (answer !== null && !choices.includes(answer))
@@ -162,10 +164,9 @@ function singleStep(grid: Grid, file: string, unit: string, answer: Meaning | nu
   // the row of a state has the same date and value either way
   const isState = answer === null ? !RAIN.test(grid.variable) : STATISTICS.includes(answer)
   if (isState || isDaily || (!canBeMonth && time % (DAY_MS / 2) === 0 && per === null)) return { kind: 'day' }
-  throw inputError(
-    'which-period',
-    `${file} has one time, and does not say how long it is: add \`stepDays\` with 1, 5, 10 or 30. Hours must be in one file`,
-  )
+  throw refusal('which-period', `${file} has one time, and does not say how long it is`, {}, [
+    byInput('add', 'stepDays', ' with 1, 5, 10 or 30. Hours must be in one file'),
+  ])
 }
 
 function rain(subject: Subject): Measured {
@@ -180,9 +181,11 @@ function rain(subject: Subject): Measured {
 }
 
 const unknownUnit = ({ grid, file, unit }: Subject, examples: string): NexusError =>
-  inputError(
+  refusal(
     'unknown-unit',
-    `${unit === '' ? `${file} states no unit` : `${file} has the unit "${unit}", which is not known`} for ${grid.variable}: add \`unit\`, such as ${examples}`,
+    `${unit === '' ? `${file} states no unit` : `${file} has the unit "${unit}", which is not known`} for ${grid.variable}`,
+    {},
+    [byInput('add', 'unit', `, such as ${examples}`)],
   )
 
 /** Rain and the like: the row has the total of its period. */
@@ -198,7 +201,9 @@ function amount(subject: Subject, unit: RainUnit): Pick<Measured, 'meaning' | 'p
   const per = meaning === 'per-day' ? 'day' : meaning === 'per-hour' ? 'hour' : unit.per
   const perMs = per === 'second' ? 1000 : per === 'hour' ? HOUR_MS : per === 'day' ? DAY_MS : null
   if (perMs === null && per !== null && per !== step.kind)
-    throw inputError('unknown-unit', `${file} has amounts per ${per}, but other steps: add \`unit\`, such as mm`)
+    throw refusal('unknown-unit', `${file} has amounts per ${per}, but other steps`, {}, [
+      byInput('add', 'unit', ', such as mm'),
+    ])
   const lengthAt = (ms: number): number => {
     if (step.kind === 'hours') return step.hours * HOUR_MS
     if (period === 'day') return DAY_MS
@@ -268,7 +273,9 @@ function other(subject: Subject, isScaled: boolean): Measured {
     return { variable, column, ...amount(subject, { mm: 1, per: null }) }
   if (answer !== null && answer !== 'mean' && step.kind !== 'hours') requireAmong(subject, ['mean'])
   const askScale = () =>
-    inputError('unknown-unit', `${file} does not state the scale of ${variable}: add \`unit\`, such as 0.0001, or 1`)
+    refusal('unknown-unit', `${file} does not state the scale of ${variable}`, {}, [
+      byInput('add', 'unit', ', such as 0.0001, or 1'),
+    ])
   if (grid.unit === INTEGERS && !isScaled) throw askScale()
   const meaning = answer ?? 'mean'
   const named = meaning === 'mean' ? variable : `${variable}_${meaning}`

@@ -1,5 +1,7 @@
 /** Makes the rows of a table from the steps of grids. The hours of a day can be in several files. */
-import { inputError } from '@nexus/kit/errors'
+
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { DAY_MS } from '@nexus/kit/time'
 import { askMeaning, type GridConversion } from './reading.ts'
 import { type Period, timeText } from './steps.ts'
@@ -39,10 +41,9 @@ export class Rows {
     const problem = `${first}, more than was ever measured`
     if (count <= MAX_TOO_WET_SHARE * this.#wet)
       return [`${problem}. Such values are written as missing: ${count} in all.`]
-    throw inputError(
-      'unknown-unit',
-      `${file}: ${problem}. Check the unit and the period, and say them with \`unit\` and \`stepDays\``,
-    )
+    throw refusal('unknown-unit', `${file}: ${problem}. Check the unit and the period`, {}, [
+      byInput('say them with', ['unit', 'stepDays']),
+    ])
   }
 
   /** @param series for each place, a value for each time */

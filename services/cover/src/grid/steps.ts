@@ -1,6 +1,9 @@
 /** When the steps of a grid are, and how long. */
+
 import { basename } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { DAY_MS, HOUR_MS } from '@nexus/kit/time'
 import type { Grid } from './grid.ts'
 import { daysInName } from './named-period.ts'
@@ -73,7 +76,7 @@ export function readSteps(grid: Grid, file: string, given: Given): Steps {
   if (grid.times === null) return stepsByName(grid, file, given)
   const { from, stepDays } = given
   if (from !== null || (stepDays !== null && grid.steps > 1))
-    throw inputError('usage', `${file} has its own dates: leave out \`from\` and \`stepDays\``)
+    throw refusal('usage', `${file} has its own dates`, {}, [byInput('leave out', ['from', 'stepDays'])])
   const { bounds = null } = grid.metadata ?? {}
   const [start = 0, end = 0] = bounds?.[0] ?? []
   const hasBounds = bounds !== null && end > start
@@ -109,7 +112,7 @@ function stepOfLength(ms: number, times: readonly number[]): GridTimeStep {
 
 /** The error that asks how long a step is. */
 export const askPeriod = (file: string, doubt: string) =>
-  inputError('which-period', `${file} ${doubt}: add \`stepDays\` with 1, 5, 10 or 30 (a month)`)
+  refusal('which-period', `${file} ${doubt}`, {}, [byInput('add', 'stepDays', ' with 1, 5, 10 or 30 (a month)')])
 
 /** So many days that all begin a pentad are no chance. */
 const MIN_STARTS = 3
@@ -141,16 +144,15 @@ function stepsByName({ steps }: Grid, file: string, { from, stepDays: answer, is
   const [, ordinalYear, ordinal] = DAY_OF_YEAR.exec(name) ?? []
   const part = PART.exec(name)?.[3]
   if (year === undefined && ordinalYear === undefined)
-    throw inputError(
-      'no-date',
-      `nothing in ${file} says which day it has: add \`from\` with the day of its first band, such as 2024-01-01`,
-    )
+    throw refusal('no-date', `nothing in ${file} says which day it has`, {}, [
+      byInput('add', 'from', ' with the day of its first band, such as 2024-01-01'),
+    ])
   if (part !== undefined && stepDays !== 5 && (stepDays !== 10 || Number(part) > 3))
-    throw inputError(
+    throw refusal(
       'which-period',
-      Number(part) > 3
-        ? `${file} has a pentad, by its name: add \`stepDays\` 5`
-        : `${file} can have a dekad or a pentad: add \`stepDays\` 10, or 5`,
+      Number(part) > 3 ? `${file} has a pentad, by its name` : `${file} can have a dekad or a pentad`,
+      {},
+      [byInput('add', 'stepDays', Number(part) > 3 ? ' 5' : ' 10, or 5')],
     )
   const dayOfMonth = part === undefined ? Number(day ?? 1) : 1 + (Number(part) - 1) * (stepDays ?? 0)
   const first =

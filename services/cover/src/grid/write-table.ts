@@ -1,4 +1,5 @@
 /** Writes or extends the table of some places, from files or from a named source. */
+
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import type { Downloader } from '@nexus/evidence/packs/downloader'
 import { type FetchRules, rulesOf } from '@nexus/evidence/packs/fetch-rules'
@@ -6,6 +7,8 @@ import { type GridOrigin, originConflict } from '@nexus/evidence/packs/grid-orig
 import { namedSource, publisherUrl } from '@nexus/evidence/packs/named-sources'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput, orByInput } from '@nexus/kit/remedies'
 import type { Area } from './areas.ts'
 import { asCutBefore } from './cells.ts'
 import { type Cut, type CutOptions, cutGrids } from './cut.ts'
@@ -28,10 +31,9 @@ export async function writeFromFiles(
   const found = await cutGrids({ ...options, areas, ...earlier }, onFile)
   const conflict = options.expected && found.origin ? originConflict(found.origin, options.expected) : null
   if (conflict !== null)
-    throw inputError(
-      'other-grid',
-      `${options.files[0]} ${conflict}, which the cover names. If only its name is missing, add \`product\``,
-    )
+    throw refusal('other-grid', `${options.files[0]} ${conflict}, which the cover names`, {}, [
+      { ...byInput('add', 'product'), when: 'only its name is missing' },
+    ])
   const table = extendCut(out, before, found)
   await writeFileDurably(out, cutTableText(table))
   return table
@@ -77,13 +79,17 @@ export async function writeFromSource(out: string, options: SourceOptions, onFil
   const described = namedSource(catalogue, grid === null ? ERA5 : CHIRPS)
   const { delayDays, revisions, login } = described.service
   if (mirror !== null && !/^https?:$/.test(URL.parse(mirror)?.protocol ?? ''))
-    throw inputError('usage', `invalid \`mirror\` "${mirror}": expected an http(s) URL`)
+    throw inputError('usage', `invalid mirror "${mirror}": expected an http(s) URL`)
   const isOwnServer = mirror !== null && new URL(mirror).hostname !== URL.parse(publisherUrl(described) ?? '')?.hostname
   if (requestsPerSecond !== undefined && !isOwnServer)
-    throw inputError('usage', '`requestsPerSecond` is for a `mirror` of your own: the publisher blocks who asks faster')
+    throw refusal('usage', 'the publisher blocks who asks faster', {}, [
+      byInput('leave out', 'requestsPerSecond'),
+      orByInput('add a', 'mirror', ' of your own'),
+    ])
   if (login?.required && !hasLogin)
-    throw inputError('no-login', `${source} needs a login: add \`login\`. ${login.note}`)
-  if (login === null && hasLogin) throw inputError('usage', `${source} needs no login: leave out \`login\``)
+    throw refusal('no-login', `${source} needs a login`, {}, [byInput('add', 'login', `. ${login.note}`)])
+  if (login === null && hasLogin)
+    throw refusal('usage', `${source} needs no login`, {}, [byInput('leave out', 'login')])
   const url = mirror ?? publisherUrl(described) ?? ''
   const rules = { ...rulesOf(described.service), ...(requestsPerSecond !== undefined && { requestsPerSecond }) }
   const downloader = options.downloaderFor(rules, url)

@@ -70,7 +70,7 @@ function unzip(zip: Uint8Array): Map<string, Uint8Array> {
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
     throw badPack(
-      `Nexus reads only zips that it wrote: unpack this one, and run nexus pack check FOLDER --out FILE (${error.message})`,
+      `Nexus reads only zips that it wrote: unpack this one, and have nexus pack check write it again (${error.message})`,
     )
   }
 }

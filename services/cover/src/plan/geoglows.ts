@@ -1,7 +1,8 @@
 /**
  * What GEOGLOWS knows of a river. The answers are those of github.com/geoglows/geoglows-rest-api (2d81610), folder app/v2.
  */
-import { inputError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { z } from 'zod'
 import { parseDay } from '../../../../oracles/shared/calendar.ts'
 import type { Coordinates } from '../terms/offer-document.ts'
@@ -31,11 +32,11 @@ async function getJson<T>({ baseUrl, get }: Geoglows, path: string, schema: z.Zo
   try {
     return schema.parse(JSON.parse(text))
   } catch (cause) {
-    throw inputError(
+    throw new Refusal(
       'source-changed',
-      `${url} does not answer as GEOGLOWS does: give --river and --flow`,
+      `${url} does not answer as GEOGLOWS does`,
       { url },
-      cause,
+      { remedies: [byInput('give', ['river', 'flow'])], cause },
     )
   }
 }

@@ -3,6 +3,8 @@ import path from 'node:path'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
 import { parseSeason, seasonsWithin } from '../backtest/season.ts'
 import type { ReportedFlood } from './flood-list.ts'
@@ -70,10 +72,9 @@ export async function studyRiver(service: Geoglows, request: StudyRequest): Prom
       `GEOGLOWS has no such return period; use one of: ${periods.map(({ years }) => years).join(', ')}`,
     )
   if (Number(flow) === 0)
-    throw inputError(
-      'no-river',
-      `reach ${river} has no flow in the model: choose a point on the river, or give --river`,
-    )
+    throw refusal('no-river', `reach ${river} has no flow in the model: choose a point on the river`, {}, [
+      orByInput('give', 'river'),
+    ])
   const own = periods.some(one => Number(one.flow) === Number(flow)) ? [] : [{ flow, years: null }]
   const thresholds: Threshold[] = [...periods, ...own].sort((a, b) => Number(a.flow) - Number(b.flow))
 

@@ -6,6 +6,7 @@ import { readInputFile } from '@nexus/evidence/packs/input-file'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { WAD } from '@nexus/kit/bigint'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { withText } from '@nexus/kit/refusal'
 import { doubtsText, oddValuesText } from '../backtest/doubts.ts'
 import { implausibleText } from '../backtest/implausible.ts'
 import { moneyText } from '../backtest/money.ts'
@@ -90,7 +91,7 @@ export async function replayPlaybooks(book: Playbooks, context: ReplayContext): 
       replays.push({ name, text: sentences.join('. '), warnings })
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
-      throw inputError(error.code, `playbooks.${name}: ${error.message}`, error.details, error)
+      throw withText(error, `playbooks.${name}: ${error.message}`)
     }
   return replays
 }

@@ -1,8 +1,10 @@
 /** Pool files from designs on disk. All places are priced together, however many pools they need. */
+
 import { dirname, relative, resolve, sep } from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { withText } from '@nexus/kit/refusal'
 import { DAY, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import type { Money } from '../backtest/money.ts'
@@ -115,8 +117,7 @@ export async function priceOffers(
     const study = { ...given, design }
     const offered = await offerDesign(study, sale, onPlace).catch(cause => {
       if (studies.length === 1 || !(cause instanceof NexusError)) throw cause
-      const { exitCode, code, message, details } = cause
-      throw new NexusError(exitCode, code, `${design.file}: ${message}`, { details, cause })
+      throw withText(cause, `${design.file}: ${cause.message}`)
     })
     parts.push({ study, design, offered })
   }

@@ -6,6 +6,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
 import type { OnPlace, Study } from '../backtest/study.ts'
@@ -64,7 +66,8 @@ export function planRenewal(json: unknown, file: string, asked: { year?: number;
   const { asset, manager, startsAt, origin } = expiring
   const { designs, pools: _pools, ...sale } = origin
   sale.year = asked.year ?? origin.year + 1
-  if (sale.year <= origin.year) throw inputError('usage', `${file} is for ${origin.year}: choose a later \`year\``)
+  if (sale.year <= origin.year)
+    throw refusal('usage', `${file} is for ${origin.year}`, {}, [byInput('choose a later', 'year')])
   if (sale.edition) sale.edition = sale.edition.replaceAll(`${origin.year}`, `${sale.year}`)
   const sameDay = addYears(typeof startsAt === 'string' ? parseUtcSeconds(startsAt) : startsAt, sale.year - origin.year)
   return {

@@ -1,7 +1,10 @@
 /** What a rehearsal found, and what follows from it. Browsers can use this file. */
-import { ExitCode, NexusError } from '@nexus/kit/errors'
+
+import { ExitCode } from '@nexus/kit/errors'
 import type { Params } from '@nexus/kit/observation'
 import { printable } from '@nexus/kit/printable'
+import { Refusal } from '@nexus/kit/refusal'
+import { byInput, type Remedy } from '@nexus/kit/remedies'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { periodText, type RehearsalStatement } from '../terms/offer-document.ts'
@@ -151,6 +154,13 @@ const failureLines = (rehearsals: readonly Rehearsal[]): string[] =>
 
 const MAX_NAMED = 5
 
+function remedyOf(causes: readonly (string | null | undefined)[]): Remedy {
+  if (causes.includes('login-needed')) return { ...byInput('name its file with', 'login'), when: 'you have a login' }
+  return causes.some(cause => cause?.startsWith('history-'))
+    ? { name: 'step', value: 'priceAgain', when: 'the source and its unit are right' }
+    : { name: 'nameSource', value: true, when: 'the terms are right' }
+}
+
 /** @param rehearsals one for each offer @throws NexusError `rehearsal-failed`; exit 75 if only services were out of reach */
 export function requireNoFailure(
   rehearsals: readonly Rehearsal[],
@@ -162,10 +172,11 @@ export function requireNoFailure(
   const causes = [...new Set(failures.map(({ cause }) => cause))]
   const mayPass = causes.every(cause => cause === 'source-unavailable' || cause === 'receiver-unreachable')
   const more = lines.length > MAX_NAMED ? [`and ${lines.length - MAX_NAMED} more`] : []
-  throw new NexusError(
-    mayPass ? ExitCode.tryAgain : ExitCode.verification,
+  const exitCode = mayPass ? ExitCode.tryAgain : ExitCode.verification
+  throw new Refusal(
     'rehearsal-failed',
     [heading, ...lines.slice(0, MAX_NAMED), ...more].join('\n'),
-    { details: { causes, rehearsals } },
+    { causes, rehearsals },
+    { exitCode, remedies: [remedyOf(causes)] },
   )
 }

@@ -1,5 +1,8 @@
 /** What the checks of an opening or a sale can find, and which findings stop it. */
-import { inputError, type NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
+
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/refusal'
+import type { Remedy } from '@nexus/kit/remedies'
 
 /** Each lets a caller go ahead despite some findings. It gets them all the same. */
 export interface Overrides {
@@ -108,9 +111,15 @@ export const findMeasurementRefusal = (findings: readonly Finding[]): Finding | 
 /** Its `details.override` names the parameter that lifts the refusal, if a user may do that. */
 export function findingError({ code, message, details }: Finding): NexusError {
   const { override } = RULES[code]
-  const create =
-    code === 'plans-exceed-bonds' ? verificationError : code === 'measurement-unchecked' ? tryAgainError : inputError
-  return create(code, message, { ...details, ...(override && override !== 'allowLate' && { override }) })
+  const exitCode =
+    code === 'plans-exceed-bonds'
+      ? ExitCode.verification
+      : code === 'measurement-unchecked'
+        ? ExitCode.tryAgain
+        : ExitCode.input
+  if (!override || override === 'allowLate') return new NexusError(exitCode, code, message, { details: { ...details } })
+  const remedies: Remedy[] = [{ name: 'override', value: override, isAlternative: true }]
+  return new Refusal(code, message, { ...details, override }, { exitCode, remedies })
 }
 
 /** @throws NexusError with the code of the first finding that stops the action */

@@ -133,7 +133,9 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
           dataOf: observations => dataReader(past, { coverage: past.dataset.coverage, observations }, version),
         }
       : undefined
+  const misreadings = isExactReader(source) ? [] : await warnOfMisreading(study, sheet, past.parts)
   return {
+    isMisread: misreadings.length > 0,
     ...(tracked && { shiftTracks: () => shiftSeasons(tracked) }),
     trace,
     parts: past.parts,
@@ -159,7 +161,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
         ...warnOfAssumedWeeks(past.parts.map(({ understood }) => understood)),
         ...(hasThirdReader(versions) ? warnOfNeverFinal(past.parts, design.phases.map(listSeasons)) : []),
         ...warnOfUnreadFlags(study.bytes, past.parts),
-        ...(isExactReader(source) ? warnOfUnstatedUnits(past.parts) : await warnOfMisreading(study, sheet, past.parts)),
+        ...(isExactReader(source) ? warnOfUnstatedUnits(past.parts) : misreadings),
       ],
       fallback,
       readers,

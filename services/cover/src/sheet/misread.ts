@@ -14,15 +14,11 @@ import type { Sheet, Variable } from './schema.ts'
 
 type Part = Past['parts'][number]
 
-const OPENING = "This design's reader"
-
-export const isMisreading = (warning: string): boolean => warning.startsWith(OPENING)
-
 export async function warnOfMisreading(study: Study, { variables }: Sheet, parts: Past['parts']): Promise<string[]> {
   const warnings = new Set<string>()
   for (const part of parts) {
     const fault = await findFault(study, part, variables[part.name] ?? {})
-    if (fault) warnings.add(`${OPENING} ${fault}, which touches ${part.name} here. ${UPGRADE_ADVICE}`)
+    if (fault) warnings.add(`This design's reader ${fault}, which touches ${part.name} here. ${UPGRADE_ADVICE}`)
   }
   return [...warnings]
 }

@@ -1,5 +1,8 @@
 /** Finds the one place of a back-test that a workbook shows, and reads its seasons again. */
+
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
 import { splitSeasons } from '../backtest/history/by-model.ts'
@@ -27,7 +30,7 @@ export function choosePlace<Place extends { name: string }>(places: readonly Pla
   const names = places.slice(0, MAX_NAMES).map(place => `"${place.name}"`)
   const problem =
     name === undefined ? `a workbook shows one place, and there are ${places.length}` : `no place is called "${name}"`
-  throw inputError('which-place', `${problem}: choose one with \`place\`, such as ${names.join(', ')}`)
+  throw refusal('which-place', `${problem}`, {}, [byInput('choose one with', 'place', `, such as ${names.join(', ')}`)])
 }
 
 /** @throws NexusError `which-place`, `no-result` */

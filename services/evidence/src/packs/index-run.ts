@@ -1,6 +1,8 @@
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Coverage, IndexResult, Window } from '@nexus/kit/observation'
+import { Refusal, refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import {
   firstDayOfMonth,
   parseDay,
@@ -167,11 +169,11 @@ function wrongSource(
   const names = given.inputs.map(({ name }) => name)
   const needed = `${model.id} (${model.title}) needs data of ${fitting.join(' or ')}`
   const read = `${names.join(', ')} was read as ${source.adapter} (${source.title})`
-  return inputError(
+  return new Refusal(
     'wrong-source',
-    `${needed}; ${read}, to which the model objects: ${objection}. If the file holds something else, say so with --source`,
+    `${needed}; ${read}, to which the model objects: ${objection}`,
     { model: model.id, source: source.adapter, fitting, inputs: names },
-    cause,
+    { remedies: [{ ...byInput('say so with', 'source'), when: 'the file holds something else' }], cause },
   )
 }
 
@@ -237,7 +239,7 @@ async function defaultWindow(
   }
   const { from, to } = coverage
   if ((given.from === undefined && from === null) || (given.to === undefined && to === null))
-    throw inputError('window-needed', 'the data do not say what time they cover: give --from and --to')
+    throw refusal('window-needed', 'the data do not say what time they cover', {}, [byInput('give', ['from', 'to'])])
   const start = given.from === undefined ? Math.ceil(unixSeconds(from ?? '')) : seconds('from', given.from)
   const end = given.to === undefined ? Math.floor(unixSeconds(to ?? '')) : seconds('to', given.to)
   if (!wholeMonths) return { from: start, to: end }

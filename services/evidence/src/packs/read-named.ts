@@ -1,5 +1,7 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset, Window } from '@nexus/kit/observation'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { type NamedInput, parseInputs } from './compute.ts'
 import { feedSpecFor } from './feed-spec.ts'
 import { type ObtainOptions, obtainSource } from './fetch.ts'
@@ -38,12 +40,11 @@ export async function readNamed(
   if (mirror !== undefined && hasOwnServer(source))
     throw inputError('usage', `${id} has no mirror: name its address with server=`)
   if (loginFile === undefined && service.login?.required)
-    throw inputError(
-      'login-needed',
-      `${id} needs a login: put it into a file, and add \`login\`. ${service.login.note}`,
-    )
+    throw refusal('login-needed', `${id} needs a login. ${service.login.note}`, {}, [
+      { ...byInput('add', 'login'), when: 'you have put it into a file' },
+    ])
   if (loginFile !== undefined && service.login === null)
-    throw inputError('usage', `${id} takes no login: leave out \`login\``)
+    throw refusal('usage', `${id} takes no login`, {}, [byInput('leave out', 'login')])
   const baseUrl = mirror ?? all['server'] ?? publisherUrl(source)
   const feed = feedSpecFor({
     catalogue,

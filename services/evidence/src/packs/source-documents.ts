@@ -84,7 +84,7 @@ function loginFor(
     const { aggregatesOnly, login } = named.service
     const isDescribed = listVariants(named).some(variant => hasAddress(variant, options))
     if (!isDescribed && (aggregatesOnly || login?.required)) {
-      const message = `${dataset} is asked only for the addresses that ${named.id} describes: make the feed with --source ${named.id}`
+      const message = `${dataset} is asked only for the addresses that ${named.id} describes: make the feed with the source ${named.id}`
       throw inputError('not-listed', message, { dataset })
     }
     if (!isDescribed) return undefined

@@ -42,18 +42,24 @@ const isExposed = ({ paysAnyReading, windows }: CoverWindow): boolean => paysAny
 export const paysOn = (cover: CoverWindow, window: FeedWindow): boolean =>
   contains(cover, window) && (isExposed(cover) || hasWindow(cover, window) || isInterimWindow(cover, window))
 
-const allow = (options: string) => `Operators run: nexus operator allow ${options}`
+/** Operators act in a terminal, whichever face shows the objection. This spells what they are asked to allow. */
+const allowCommand = (inputs: Record<string, string | true>): string =>
+  [
+    'nexus operator allow',
+    ...Object.entries(inputs).map(([name, value]) => `--${name}${value === true ? '' : ` ${value}`}`),
+  ].join(' ')
+const allow = (inputs: Record<string, string | true>) => `Operators run: ${allowCommand(inputs)}`
 /** Strangers write feeds. Their text never gets into a command that an operator may paste. */
 const safeName = (name: string) => (/^\w[\w-]{0,63}$/.test(name) ? name : 'NAME')
 const quoted = (text: string) => JSON.stringify(text.slice(0, 64))
 
 export const budgetRemedy = ({ pool }: Pick<CoverWindow, 'pool'>): string =>
-  allow(pool ? `--pool ${pool.id}` : '--max-packs-per-day NUMBER')
+  allow(pool ? { pool: pool.id } : { 'max-packs-per-day': 'NUMBER' })
 
 const OWN_FEED = 'A cover on other windows needs a feed of its own: give it another datasetVersion (--edition)'
 
 const allowSchedule = ({ feedId, from, to }: FeedWindow) =>
-  `${allow(`--feed ${feedId} --from ${formatUtcSeconds(from)} --to ${formatUtcSeconds(to)} --window-hours HOURS`)}, with the length of one reading as the cover was priced`
+  `${allow({ feed: feedId, from: formatUtcSeconds(from), to: formatUtcSeconds(to), 'window-hours': 'HOURS' })}, with the length of one reading as the cover was priced`
 
 /** A feed of a marketplace pack is measured only if the operator has added the pack, and the feed states it truly. */
 export function packObjection({ packs = [] }: Scope, feed: FeedSpec): Objection | undefined {
@@ -96,7 +102,7 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
   if (ofPack) return [ofPack]
   const objections: Objection[] = []
   if (scope.feeds && !scope.feeds.includes(feedId))
-    objections.push({ reason: 'the feed is not on the list of feeds', remedy: allow(`--feed ${feedId}`) })
+    objections.push({ reason: 'the feed is not on the list of feeds', remedy: allow({ feed: feedId }) })
   if (!scope.code.includes(feed.modelCodeHash) || !scope.code.includes(feed.source.codeHash))
     objections.push({
       reason: `model ${quoted(feed.model)} ${feed.modelVersion.slice(0, 16)} or its parser is not installed`,
@@ -111,9 +117,8 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
     if (dataset && address && scope.addresses?.includes(hashAddress(name, toListedAddress(address)))) continue
     const host = address && URL.canParse(address.url) ? new URL(address.url).host : undefined
     const isSigned = source.adapter === SIGNED_SOURCE
-    const remedy = allow(
-      `${isSigned ? '--receiver' : '--source'} ${safeName(name)}=${host || isSigned ? 'URL' : 'FILE'}`,
-    )
+    const listing = { [isSigned ? 'receiver' : 'source']: `${safeName(name)}=${host || isSigned ? 'URL' : 'FILE'}` }
+    const remedy = allow(listing)
     if (!dataset)
       objections.push({
         reason: `the dataset ${quoted(name)} is not listed`,
@@ -124,7 +129,7 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
     else if (address?.isTable && dataset.host && (scope.addresses || host !== dataset.host))
       objections.push({
         reason: `the terms read the dataset ${quoted(name)} at ${JSON.stringify(address.url.slice(0, 500))}, which is not listed`,
-        remedy: `${remedy} --also`,
+        remedy: allow({ ...listing, also: true }),
       })
     else if (host && dataset.host && host !== dataset.host && host !== dataset.replaces)
       objections.push({
@@ -158,7 +163,7 @@ export function levelObjection(scopes: readonly Scope[], feed: FeedSpec, minEql:
   if (minEql < 3 || !closed || scopes.length === 0) return undefined
   return {
     reason: reason(`no operator has the dataset ${quoted(closed.dataset)} under an open licence`),
-    remedy: `${lower(2)}, or: ${allow(`--source ${safeName(closed.dataset)}=FILE --licence ID`)}`,
+    remedy: `${lower(2)}, or: ${allow({ source: `${safeName(closed.dataset)}=FILE`, licence: 'ID' })}`,
   }
 }
 
@@ -186,7 +191,7 @@ export function windowObjection(
   if (broken)
     return {
       reason: `in this period, the feed is signed only for windows of ${durationText(broken.windowSeconds)}, every ${durationText(broken.stepSeconds)} from ${formatUtcSeconds(broken.from)}`,
-      remedy: `${OWN_FEED}. If it is sold already, operators choose between the two, and can take the list back with nexus operator allow --remove`,
+      remedy: `${OWN_FEED}. If it is sold already, operators choose between the two, and can take the list back with ${allowCommand({ remove: true })}`,
     }
   if (schedules.length > 0) return undefined
   // Before a season ends, only a feed that knows its end can state what is certain.
@@ -207,7 +212,7 @@ export function windowObjection(
   return {
     reason: 'a cover on this feed pays on any reading of this period, and its windows are not listed',
     remedy: pool
-      ? `If that cover is a stranger's, and may be paid on this window too: ${allow(`--pool ${pool.id}`)}`
+      ? `If that cover is a stranger's, and may be paid on this window too: ${allow({ pool: pool.id })}`
       : allowSchedule(older),
   }
 }
@@ -227,7 +232,7 @@ export function coverObjections(
   if (pool && scope.assets && !scope.assets.includes(pool.asset) && !scope.pools.includes(pool.id))
     objections.push({
       reason: `the pool's token ${pool.asset} is not listed`,
-      remedy: `Keepers add the token to chain.assets. ${allow(`--pool ${pool.id}`)}`,
+      remedy: `Keepers add the token to chain.assets. ${allow({ pool: pool.id })}`,
     })
   else if (scope.maxPacksPerDay === 0 && !isListed(scope, cover))
     objections.push({

@@ -1,6 +1,8 @@
 import { withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import { type Address, getAddress, type Hex, zeroAddress, zeroHash } from 'viem'
 import { readAttestationService, registerSchemaCall, residentSchemaId } from './eas.ts'
 import { requireFunding } from './network.ts'
@@ -22,10 +24,10 @@ export async function planGate(network: Sender['network'], settings: GateSetting
   const { client, manifest } = network
   const named = settings.attestations ?? requireFunding(manifest).attestations
   if (named === undefined)
-    throw inputError(
-      'no-attestations',
-      'the manifest has no attestation service: run `nexus deploy attestations`, or add --attestations ADDRESS',
-    )
+    throw refusal('no-attestations', 'the manifest has no attestation service', {}, [
+      { name: 'deployAttestations', value: true },
+      orByInput('add', 'attestations', ' ADDRESS'),
+    ])
   const attestations = getAddress(named)
   const service = await withChainErrors(() => readAttestationService(client, attestations, settings.schema))
   if (service.kind === 'no-contract')
@@ -37,10 +39,11 @@ export async function planGate(network: Sender['network'], settings: GateSetting
   const { schema } = service
   const registry = service.kind === 'eas' && !service.isRegistered ? service.registry : undefined
   if (registry && schema !== residentSchemaId)
-    throw inputError(
+    throw refusal(
       'unknown-schema',
-      `the schema ${schema} is not registered with ${attestations}: register it first, or leave out --schema`,
+      `the schema ${schema} is not registered with ${attestations}: register it first`,
       { attestations, schema },
+      [orByInput('leave out', 'schema')],
     )
   return {
     attestations,

@@ -4,6 +4,7 @@ import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { refusal } from '@nexus/kit/refusal'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { getAddress, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
@@ -118,9 +119,9 @@ export function parseRoundTerms(
     throw inputError('bad-terms', `${file}: milestoneBps add up to ${sum}, expected 10000`, { file, sum })
   const gate = parsed.data.gate ?? defaultGate(manifest)
   if (!gate)
-    throw inputError('bad-terms', `${file}: gate is missing: give its address, or run \`nexus round gate --save\``, {
-      file,
-    })
+    throw refusal('bad-terms', `${file}: gate is missing: give its address`, { file }, [
+      { name: 'saveGate', value: true, isAlternative: true },
+    ])
   const { data } = parsed
   function readTime(field: Extract<keyof typeof data, `${string}${'From' | 'Until'}`>): number {
     try {

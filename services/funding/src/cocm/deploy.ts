@@ -1,8 +1,10 @@
 /** Deploys the TellerResults that a COCM round names. The factory opens no round without it. */
+
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Sender, sendDeps } from '@nexus/actions/send-calls'
 import { type Posting, placeTellerResults } from '@nexus/chain/teller-results'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { DAY } from '@nexus/kit/time'
 import { sendTransaction } from '@nexus/runtime/transactions/send'
 import { estimateGas } from 'viem/actions'
@@ -21,11 +23,12 @@ export async function requireResults(network: Pick<Readable, 'client'>, terms: R
   const posting = await findMissingResults(network, terms)
   if (!posting) return
   const { teller, guard, postSeconds, windowSeconds } = posting
-  const options = `--teller ${teller} --guard ${guard} --post-days ${postSeconds / DAY} --window-days ${windowSeconds / DAY}`
-  throw inputError(
+  const value = { teller, guard, postDays: postSeconds / DAY, windowDays: windowSeconds / DAY }
+  throw refusal(
     'no-teller-contract',
-    `the contract of this teller and guard is not deployed yet. Any account can deploy it: nexus round teller ${options}`,
+    'the contract of this teller and guard is not deployed yet. Any account can deploy it',
     { results: terms.results },
+    [{ name: 'deployTeller', value }],
   )
 }
 

@@ -4,7 +4,8 @@ import { amountText } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, concat, zeroHash } from 'viem'
 import { readBallot } from './ballot.ts'
@@ -51,10 +52,11 @@ export async function planChanges(network: Readable, roll: Roll, list: ListedPer
   const returned = [...entries].filter(([key, { hasLeft }]) => hasLeft && listed.has(key))
   const left = [...entries].filter(([key, { hasLeft }]) => !hasLeft && !listed.has(key))
   if (left.length > maxLeavers)
-    throw inputError(
+    throw refusal(
       'too-many-leavers',
-      `the list lacks ${left.length} of ${counts.residents} residents. It must name everybody, by the same numbers as before. If they have left, allow it with --max-leavers ${left.length}`,
+      `the list lacks ${left.length} of ${counts.residents} residents. It must name everybody, by the same numbers as before`,
       { leavers: left.length },
+      [{ ...byInput('allow it with', 'maxLeavers', ` ${left.length}`), when: 'they have left' }],
     )
 
   const setLeft = (changed: readonly [Address, RollEntry][], hasLeft: boolean) =>

@@ -1,4 +1,5 @@
 import { Refusal } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import { type ListOptions, openList } from '@nexus/kit/tables/list'
 import { COLUMNS, MAX_RESIDENTS, plainPerson } from '../residents.ts'
 import { createDuplicateCheck } from './duplicates.ts'
@@ -39,7 +40,8 @@ function readByHeadings(bytes: Uint8Array, personHeadings: readonly string[], op
     person: {
       names: personHeadings,
       chosen: options.personColumn,
-      ifMissing: 'no column of persons: call it "person" in the header, or name it with --person-column',
+      ifMissing: 'no column of persons: call it "person" in the header',
+      remedies: [orByInput('name it with', 'personColumn')],
     },
     name: optionalColumn(['name', 'full name'], options.nameColumn),
     firstName: { names: ['first name', 'given name', 'forename'] },

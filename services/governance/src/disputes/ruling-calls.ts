@@ -1,5 +1,7 @@
 /** The calls of each ruling, for whoever holds the role and for a decision of the seats. */
-import { inputError } from '@nexus/kit/errors'
+
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address, Hex } from 'viem'
 import { hearingsOf } from '../grievance/hearing.ts'
@@ -53,6 +55,8 @@ export function prepareHoldDismissal(
   reasonHash: Hex,
 ): RulingCall {
   if (isHoldOfFinding(manifest, operator))
-    throw inputError('usage', `${operator} is no operator: a panel’s finding placed this hold. End it with --overrule`)
+    throw refusal('usage', `${operator} is no operator: a panel’s finding placed this hold.`, {}, [
+      byInput('end it with', 'overrule'),
+    ])
   return { contract: 'OperatorBonds', function: 'dismissHold', args: [configVersion, operator, isFault, reasonHash] }
 }

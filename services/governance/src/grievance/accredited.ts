@@ -45,9 +45,3 @@ export const toAccreditedJson = ({ id, holder, issuer, level, expiresAt, standin
   until: formatUtcSeconds(expiresAt),
   standing,
 })
-
-export const HOW_TO_REVOKE =
-  'The seats revoke one by a decision on the calls of `nexus credential revoke NUMBER --reason TEXT --as-calls`'
-
-export const HOW_TO_CONFIRM =
-  'The seats confirm arbiters by a decision on the calls of `nexus credential issue ADDRESS… --replace --until DATE --reason TEXT --as-calls`'

@@ -3,7 +3,8 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { managerOf } from '@nexus/cover/onchain/pools/sold'
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, decodeFunctionData, type Hex } from 'viem'
@@ -31,12 +32,13 @@ export async function sellerOf({ client, manifest }: SmallChainReader, policyId:
   const input = bound && (await client.getTransaction({ hash: bound.transactionHash })).input
   const seller = input && underwriterIn(input)
   if (seller) return seller
-  throw inputError(
+  throw refusal(
     'no-seller',
     bound
-      ? `cannot tell who sold policy ${policyId}, because it was bought through another contract: name the seller with --respondent ADDRESS`
+      ? `cannot tell who sold policy ${policyId}, because it was bought through another contract`
       : `there is no policy ${policyId}: check its number`,
     { policyId: `${policyId}` },
+    bound ? [byInput('name the seller with', 'respondent', ' ADDRESS')] : [],
   )
 }
 
@@ -44,10 +46,11 @@ export async function sellerOf({ client, manifest }: SmallChainReader, policyId:
 async function requireConsent(network: SmallChainReader, coverId: bigint, manager: Address): Promise<Address> {
   const seller = await readSeller(network, poolIdOf(tokenIdText(coverId)))
   if (seller) return seller
-  throw inputError(
+  throw refusal(
     'no-seller',
-    `the pool of cover ${tokenIdText(coverId)} has no seller, because its manager ${manager} has not consented: name who sold it with --respondent ADDRESS`,
+    `the pool of cover ${tokenIdText(coverId)} has no seller, because its manager ${manager} has not consented`,
     { policyId: `${coverId}` },
+    [byInput('name who sold it with', 'respondent', ' ADDRESS')],
   )
 }
 

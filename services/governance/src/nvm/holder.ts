@@ -1,4 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { type Hex, hashTypedData } from 'viem'
 import type { SeatView } from '../seats.ts'
 import type { Signer } from '../signed-file.ts'
@@ -31,13 +33,17 @@ function holds(by: Signer, { key }: SeatView): boolean {
 export function requireHolder(seat: SeatView, by: Signer, where = ''): void {
   if (holds(by, seat)) return
   const isContract = seat.key.kind === 'contract' && by.kind === 'account'
-  const remedy = isContract ? ', which is a contract: sign on its behalf' : ': check the seat and the key'
-  throw inputError('not-the-seats-key', `${where}this key does not hold seat ${seat.seatId}${remedy}`, {
-    seatId: seat.seatId,
-    signer: by,
-    seat: seat.signer,
-    isContract,
-  })
+  const advice = isContract ? ', which is a contract' : ': check the seat and the key.'
+  throw refusal(
+    'not-the-seats-key',
+    `${where}this key does not hold seat ${seat.seatId}${advice}`,
+    { seatId: seat.seatId, signer: by, seat: seat.signer, isContract },
+    [
+      isContract
+        ? byInput('add', 'wallet', ' ADDRESS')
+        : { name: 'look', value: { subject: 'seats', what: 'the keys' } },
+    ],
+  )
 }
 
 /** Signs for a seat. Without a holder it returns `0x`: the owner sends the transaction, and needs no signature. */

@@ -2,6 +2,8 @@
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import type { Remedy } from '@nexus/kit/remedies'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import type { BallotFile } from '../ballot-file.ts'
@@ -88,8 +90,8 @@ async function withNormalSignature(network: GovernedNetwork, ballot: BallotFile)
 async function requireValid(network: GovernedNetwork, { ballot, where }: NamedBallot): Promise<void> {
   const { decisionId, seatId, end } = ballot
   const { chainId, module } = moduleAt(network)
-  const invalid = (code: string, what: string, details: Record<string, unknown>) =>
-    inputError(code, `${where}: ${what}`, { file: where, ...details })
+  const invalid = (code: string, what: string, details: Record<string, unknown>, ...remedies: Remedy[]) =>
+    refusal(code, `${where}: ${what}`, { file: where, ...details }, remedies)
   if (ballot.chainId !== chainId || ballot.module !== module)
     throw invalid(
       'another-chain',
@@ -97,7 +99,7 @@ async function requireValid(network: GovernedNetwork, { ballot, where }: NamedBa
       { expected: { chainId, module }, actual: { chainId: ballot.chainId, module: ballot.module } },
     )
   if (ballot.signature === null)
-    throw invalid('ballot-unsigned', 'this ballot is not signed: add the signature of its seat', { seatId })
+    throw invalid('ballot-unsigned', 'this ballot is not signed', { seatId }, { name: 'signBallot', value: true })
 
   const seat = await requireSeat(network, seatId)
   if (seat.epoch !== ballot.seatEpoch)
@@ -117,8 +119,9 @@ async function requireValid(network: GovernedNetwork, { ballot, where }: NamedBa
   if (signedAfter !== withdrawals)
     throw invalid(
       'ballot-withdrawn',
-      `this ballot was signed after ${signedAfter} withdrawals, and seat ${seatId} has made ${withdrawals}, so the ballot is void: the seat must vote again with a deadline`,
+      `this ballot was signed after ${signedAfter} withdrawals, and seat ${seatId} has made ${withdrawals}, so the ballot is void`,
       { seatId, expected: withdrawals, actual: signedAfter },
+      { name: 'step', value: 'voteWithDeadline' },
     )
   if (!end) return
   await requireLostSeats(network, `ask seat ${seatId} for a ballot without a deadline`, {

@@ -3,6 +3,8 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import type { Address } from 'viem'
 import type { GovernedNetwork } from '../contracts.ts'
 import {
@@ -81,10 +83,11 @@ export async function planAnnouncement(network: GovernedNetwork, replacement: Re
   const lostSeats = await requireLostSeats(network, FIVE_SEATS)
   await requireCurrent(network, lostSeats, replacement)
   if (signatures.length < SEATS_NEEDED)
-    throw inputError(
+    throw refusal(
       'too-few-signatures',
-      `${signatures.length} of ${SEATS_NEEDED} seats have signed: pass the file to the others, who add theirs with --sign`,
+      `${signatures.length} of ${SEATS_NEEDED} seats have signed`,
       { signed: signatures.map(({ seatId }) => seatId), needed: SEATS_NEEDED },
+      [byInput('pass the file to the others, who add theirs with', 'sign')],
     )
   for (const { seatId, signer } of signatures) requireHolder(await requireSeat(network, seatId), signer)
   const sorted = signatures.map(({ seatId, signature }) => ({ seatId, signature })).sort((a, b) => a.seatId - b.seatId)
@@ -95,20 +98,22 @@ async function requireCurrent(network: GovernedNetwork, lostSeats: Address, repl
   const { chainId } = network.manifest
   const { successor, seatEpoch } = replacement
   if (replacement.chainId !== chainId || replacement.lostSeats !== lostSeats)
-    throw inputError(
+    throw refusal(
       'another-chain',
-      'this replacement is for a different chain or NVM than the manifest: pass the --manifest that it was prepared with',
+      'this replacement is for a different chain or NVM than the manifest',
       { expected: { chainId, lostSeats }, actual: { chainId: replacement.chainId, lostSeats: replacement.lostSeats } },
+      [byInput('pass the', 'manifest', ' that it was prepared with')],
     )
   const { epoch } = await requireSeat(network, successor.seatId)
   const number = Number(await countAnnouncements(network, lostSeats))
   if (epoch === seatEpoch && number === replacement.number) return
   const change =
     epoch === seatEpoch ? 'another replacement was announced' : `seat ${successor.seatId} has a new holder or key`
-  throw inputError(
+  throw refusal(
     'stale',
-    `${change} since this file was prepared: prepare it again with --seat, and have it signed again`,
+    `${change} since this file was prepared`,
     { expected: { seatEpoch: epoch, number }, actual: { seatEpoch, number: replacement.number } },
+    [byInput('prepare it again with', 'seat', ', and have it signed again')],
   )
 }
 

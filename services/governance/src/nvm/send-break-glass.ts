@@ -2,7 +2,8 @@
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { nexusGuardAbi } from '@nexus/chain/abi/NexusGuard'
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import {
   BREAK_GLASS_SIGNATURES,
@@ -20,10 +21,11 @@ import type { SeatHolder } from './holder.ts'
 export function requireSameSafe({ manifest }: GovernedNetwork, { chainId, safe, guard }: BreakGlass): void {
   const { safe: expectedSafe, nvmGuard } = governanceOf(manifest)
   if (chainId === manifest.chainId && safe === expectedSafe && guard === nvmGuard) return
-  throw inputError(
+  throw refusal(
     'another-chain',
-    'this transaction is for a different chain, Safe or guard than the manifest: pass the --manifest that it was prepared with',
+    'this transaction is for a different chain, Safe or guard than the manifest',
     { expected: { chainId: manifest.chainId, safe: expectedSafe, guard: nvmGuard }, actual: { chainId, safe, guard } },
+    [byInput('pass the', 'manifest', ' that it was prepared with')],
   )
 }
 
@@ -40,17 +42,13 @@ export function announcementCall({ guard, to, value, data, operation, announceme
 export function breakGlassCall(transaction: BreakGlass, { isStale, missing, signed }: BreakGlassStanding): PlannedCall {
   const { safe, to, value, data, operation, nonce, signatures } = transaction
   if (isStale)
-    throw inputError(
-      'stale',
-      'the Safe has already used the nonce of this transaction: prepare it again with --calls, and have it signed again',
-      { nonce },
-    )
+    throw refusal('stale', 'the Safe has already used the nonce of this transaction', { nonce }, [
+      byInput('prepare it again with', 'calls', ', and have it signed again'),
+    ])
   if (missing > 0)
-    throw inputError(
-      'too-few-signatures',
-      `${missing} of ${BREAK_GLASS_SIGNATURES} signatures are missing: have more owners sign with --sign`,
-      { signed },
-    )
+    throw refusal('too-few-signatures', `${missing} of ${BREAK_GLASS_SIGNATURES} signatures are missing`, { signed }, [
+      byInput('have more owners sign with', 'sign'),
+    ])
   return {
     label: 'execute',
     address: safe,
@@ -75,10 +73,12 @@ export async function signAsOwner(
 
 async function findOwnerByKey(network: GovernedNetwork | null, publicKey: Hex): Promise<Address> {
   if (!network)
-    throw inputError('no-rpc', '--pem needs --rpc URL: the chain says which owner contract belongs to this key')
+    throw refusal('no-rpc', 'only the chain says which owner contract belongs to this key', {}, [
+      byInput('add', 'rpc', ' URL'),
+    ])
   const seat = (await readSeats(network)).find(({ key }) => key.kind === 'verifier' && key.key === publicKey)
   if (seat) return seat.owner
-  throw inputError('not-the-seats-key', 'no seat has this key: check --pem against `nexus nvm seats`', {
-    key: publicKey,
-  })
+  throw refusal('not-the-seats-key', 'no seat has this key', { key: publicKey }, [
+    { name: 'look', value: { subject: 'seats', what: 'their keys' } },
+  ])
 }

@@ -1,6 +1,8 @@
 /** The vote of one seat: by its owner's transaction, or as a signed ballot. */
+
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import type { BallotFile } from '../ballot-file.ts'
@@ -66,10 +68,11 @@ export function withDeadline(ballot: BallotFile, deadline: number | undefined, w
   if (deadline !== undefined) return { ...ballot, end: { deadline, withdrawals } }
   if (withdrawals === 0) return ballot
   const { seatId, decisionId } = ballot
-  throw inputError(
+  throw refusal(
     'needs-until',
-    `seat ${seatId} has withdrawn its ballots of this decision, so a new one must have an end: give a deadline`,
+    `seat ${seatId} has withdrawn its ballots of this decision, so a new one must have an end`,
     { seatId, decisionId, withdrawals },
+    [{ name: 'until', value: 'give' }],
   )
 }
 
@@ -81,14 +84,13 @@ export async function withCheckedDeadline(
 ): Promise<BallotFile> {
   const withdrawals = await readWithdrawals(network, ballot.decisionId, ballot.seatId)
   if (deadline === undefined) return withDeadline(ballot, deadline, withdrawals)
-  await requireLostSeats(network, 'vote without a deadline', { deadline })
+  await requireLostSeats(network, 'a ballot cannot have a deadline', { deadline }, [{ name: 'until', value: 'none' }])
   const now = Number((await network.client.getBlock()).timestamp)
   if (now < deadline) return withDeadline(ballot, deadline, withdrawals)
   const until = formatUtcSeconds(deadline)
-  throw inputError('until-past', `the deadline ${until} is in the past: give a later time`, {
-    until,
-    now: formatUtcSeconds(now),
-  })
+  throw refusal('until-past', `the deadline ${until} is in the past`, { until, now: formatUtcSeconds(now) }, [
+    { name: 'until', value: 'later' },
+  ])
 }
 
 export const signBallot = async (ballot: BallotFile, holder: SeatHolder): Promise<BallotFile> => ({

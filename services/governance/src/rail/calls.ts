@@ -4,6 +4,8 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
 import { type GovernedNetwork, railsOf } from '../contracts.ts'
@@ -58,7 +60,9 @@ export async function planProposal(
   { calls, description, aepIds, effects }: ProposalDraft,
 ): Promise<ProposalPlan> {
   if (description.trim() === '')
-    throw inputError('no-description', 'the description is empty: give the reason for the proposal')
+    throw refusal('no-description', 'the description is empty', {}, [
+      byInput('give the reason for the proposal with', 'description'),
+    ])
   const { evidenceGuard, effectsGuard } = railsOf(network.manifest)
   const text = withSignatures(description, calls)
   const proposal: Content = {

@@ -1,6 +1,7 @@
 import { effectsGuardAbi } from '@nexus/chain/abi/EffectsGuard'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { refusal } from '@nexus/kit/refusal'
 import {
   type Address,
   decodeFunctionData,
@@ -111,10 +112,11 @@ export function parseEffects(json: unknown): Effects {
   }
   const count = balances.length + slots.length
   if (count > MAX_DECLARED)
-    throw inputError(
+    throw refusal(
       'too-many-effects',
-      `effects: ${count} changes, but a proposal can commit to ${MAX_DECLARED} at most. Simulate with --balances-only`,
+      `effects: ${count} changes, but a proposal can commit to ${MAX_DECLARED} at most`,
       { count, most: MAX_DECLARED },
+      [{ name: 'step', value: 'simulateBalances' }],
     )
   const actual = effectsHashOf(effects)
   if (actual !== effectsHash.toLowerCase())

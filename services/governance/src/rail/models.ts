@@ -1,4 +1,5 @@
 /** The chain knows which model a feed runs, but not which pack has that model. So a rail enables a pack by its certified models. */
+
 import { withChainErrors } from '@nexus/actions/reading'
 import { loadSectorPack } from '@nexus/cover/playbooks/load'
 import { listPackModels } from '@nexus/cover/playbooks/models'
@@ -6,6 +7,8 @@ import { SECTOR_NAMES } from '@nexus/cover/playbooks/sectors'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { refusal } from '@nexus/kit/refusal'
+import type { Advice, Remedy } from '@nexus/kit/remedies'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import { findComponent, listComponents } from '../registry/component.ts'
@@ -17,7 +20,7 @@ type Model = { id: string; version: string; codeHash: string }
  * @param warn is told of a sector pack's covers whose model is not certified
  * @throws NexusError `no-certified-model`, `not-a-model`, and those of `findComponent`
  */
-export async function findModels(network: ChainReader, name: string, warn?: (message: string) => void): Promise<Hex[]> {
+export async function findModels(network: ChainReader, name: string, warn?: (warning: Advice) => void): Promise<Hex[]> {
   const catalogue = loadCatalogue()
   const installed = catalogue.packs().find(({ id }) => id === name)
   const components = (await withChainErrors(() => listComponents(network))).filter(
@@ -30,14 +33,18 @@ export async function findModels(network: ChainReader, name: string, warn?: (mes
   const models = [...ofCovers, ...(installed?.models ?? [])]
   const certified = components.filter(({ contentHash }) => models.some(({ codeHash }) => codeHash === contentHash))
   if (certified.length === 0)
-    throw inputError(
+    throw refusal(
       'no-certified-model',
-      `no model of the pack ${name} is certified on this network. ${remedy(catalogue, sector ? ofCovers : models)}`,
+      `no model of the pack ${name} is certified on this network. ${ASK_THE_SEATS}`,
       { pack: name },
+      proposing(catalogue, sector ? ofCovers : models),
     )
   const lacking = ofCovers.filter(({ codeHash }) => !certified.some(({ contentHash }) => contentHash === codeHash))
   if (lacking.length > 0)
-    warn?.(`covers of the pack ${name} run a model that is not certified. ${remedy(catalogue, lacking)}`)
+    warn?.({
+      reason: `covers of the pack ${name} run a model that is not certified. ${ASK_THE_SEATS}`,
+      remedies: proposing(catalogue, lacking),
+    })
   return certified.map(({ componentId }) => componentId)
 }
 
@@ -84,13 +91,14 @@ async function findModel(network: ChainReader, name: string): Promise<Hex> {
   )
 }
 
-function remedy(catalogue: Catalogue, models: readonly Model[]): string {
-  const [first, ...others] = new Set(models.map(({ id }) => id))
-  const pack = catalogue.packs().find(one => one.models.some(({ id }) => id === first))
-  const rest = others.length > 0 ? ` (likewise ${others.join(', ')})` : ''
+const ASK_THE_SEATS = 'It must be proposed to the registry, and the seats must certify it: see docs/how-to/rails.md.'
+
+function proposing(catalogue: Catalogue, models: readonly Model[]): Remedy[] {
+  const [model, ...others] = new Set(models.map(({ id }) => id))
+  const pack = catalogue.packs().find(one => one.models.some(({ id }) => id === model))
+  if (model === undefined || !pack) return []
   // A rail can run an earlier version than the command takes by itself.
-  const versions = models.filter(({ id }) => id === first).map(({ version }) => version)
-  const isNewest = first === undefined || versions.includes(catalogue.model(first).version)
-  const version = isNewest ? '' : ` --component-version ${versions[0]}`
-  return `Run \`nexus registry propose --pack ${pack?.id}${version} --model ${first}\`${rest}, and ask the seats to certify it: see docs/how-to/rails.md`
+  const versions = models.filter(({ id }) => id === model).map(({ version }) => version)
+  const version = versions.includes(catalogue.model(model).version) ? null : (versions[0] ?? null)
+  return [{ name: 'proposeModel', value: { pack: pack.id, model, version, others } }]
 }

@@ -7,6 +7,8 @@ import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { listRailFactories } from '@nexus/chain/generations'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events/read'
 import { revertDataOf } from '@nexus/runtime/rpc/failures'
@@ -66,11 +68,13 @@ export async function resolveRail(network: GovernedNetwork, reference?: RailRefe
   const factory = { address: railsOf(network.manifest).factory, abi: railFactoryAbi } as const
   const count = await network.client.readContract({ ...factory, functionName: 'railCount' })
   if (count === 1n) return findRail(network, '1')
-  const message =
-    count === 0n
-      ? 'there are no rails yet: a decision of the seats opens one'
-      : `there are ${count} rails: choose one from 1 to ${count}`
-  throw inputError('no-rail', message, { count })
+  if (count === 0n)
+    throw refusal('no-rail', 'there are no rails yet: a decision of the seats opens one.', { count }, [
+      { name: 'step', value: 'openRail' },
+    ])
+  throw refusal('no-rail', `there are ${count} rails, and none is named`, { count }, [
+    byInput('choose one with', 'rail', ` 1 to ${count}`),
+  ])
 }
 
 const KNOWN_FEES = ['premium', 'payout', 'withdrawal', 'data', 'membership']

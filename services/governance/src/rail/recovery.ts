@@ -7,6 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, zeroHash } from 'viem'
 import { type GovernedNetwork, type Rail, railsOf } from '../contracts.ts'
+import type { CommandLines } from '../watch/news.ts'
 import { listRails } from './list.ts'
 import { type Voting, votesText } from './votes-text.ts'
 
@@ -70,12 +71,13 @@ export async function findRecovery(network: GovernedNetwork, timelock: Address, 
 export function recoveryText(
   { id, votes, membership }: OfRail & Partial<Voting>,
   { state, deadline, presentVotes, silentVotes }: RecoveryView,
+  commands: Pick<CommandLines, 'stayInQuorum'>,
   consenter = 'NVM',
 ): string {
   const time = formatUtcSeconds(deadline)
   const text = (count: bigint) => (votes && membership ? votesText({ votes, membership }, count) : `${count} votes`)
   const count = `${text(silentVotes)} stayed silent, and ${text(presentVotes)} answered`
-  const answer = `vote on any proposal, or run: nexus rail recover present --rail ${id}`
+  const answer = `vote on any proposal, or run: ${commands.stayInQuorum(id)}`
   const open = `So far ${count}. A proposal that reaches its quorum cancels the recovery. To stay in the quorum, ${answer}`
   return {
     none: 'There is no recovery',

@@ -2,9 +2,11 @@
  * A Safe stores nothing of the transactions that it has sent. So an owner also approves a mark: a hash of the calls that belongs to no
  * transaction, and so permits nothing. Every owner can read it from the Safe's state, on any machine and at any later time.
  */
+
 import { isApproval } from '@nexus/actions/approval'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { type Address, concat, type Hex, keccak256, stringToHex } from 'viem'
 import { encodeCall } from '../call.ts'
 import type { GovernedNetwork } from '../contracts.ts'
@@ -34,10 +36,11 @@ export async function planMark(
   const mark = hashMark(calls)
   const [owner] = await listApprovers(network, safe, mark)
   if (owner && !mayRepeat)
-    throw inputError(
+    throw refusal(
       'repeated-safe-transaction',
-      `${owner} has approved the same calls before, and the Safe ${address} may have sent them: look at its history. To make them once more, or if another transaction took their place, add --again`,
+      `${owner} has approved the same calls before, and the Safe ${address} may have sent them: look at its history`,
       { owner },
+      [{ ...byInput('add', 'again'), when: 'they are to be made once more, or another transaction took their place' }],
     )
   if (owner || !sender || !owners.includes(sender)) return []
   const label = 'mark the calls against a repetition'

@@ -1,6 +1,9 @@
 /** One owner's step towards a transaction of a plain Safe. Approvals are on chain, so the owners share no file and need no service. */
+
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput, orByInput } from '@nexus/kit/remedies'
 import { ensureDeployed, ensureSingletonFactory, placed, safeArtifact, type Wiring } from '@nexus/runtime/chain/create2'
 import { type Address, concat, type Hex, hashTypedData, zeroAddress } from 'viem'
 import { safeTxTypedData } from '../break-glass.ts'
@@ -121,16 +124,16 @@ export async function planSafeStep(network: GovernedNetwork, safe: OwnedSafe, re
   const typedData = safeTxTypedData({ chainId, safe: address, to, value, data, operation, nonce: Number(nonce) })
   // Earlier versions leave the chain out of this hash. They also report success when their calls fail.
   if (hash !== hashTypedData(typedData))
-    throw inputError(
-      'not-a-safe',
-      `${address} is no Safe of version 1.3 or later: update it in Safe's app, or add --unsigned FILE and sign there`,
-    )
+    throw refusal('not-a-safe', `${address} is no Safe of version 1.3 or later: update it in Safe's app`, {}, [
+      orByInput('add', 'unsigned', ' FILE and sign there'),
+    ])
   const name = `transaction ${nonce} of the Safe ${address}`
   if (expected && expected.toLowerCase() !== hash)
-    throw inputError(
+    throw refusal(
       'other-safe-transaction',
-      `this would be ${name}, whose hash is not that of --safe-tx. The Safe has sent or replaced that one already, or your options, your files or the chain give other calls: look at the Safe's history before you start again. Calls that depend on the present time need --unsigned FILE and Safe's app`,
+      `this would be ${name}, whose hash is not the one that you gave. The Safe has sent or replaced that one already, or your options, your files or the chain give other calls: look at the Safe's history before you start again`,
       { expected, actual: hash },
+      [{ ...byInput('use', 'unsigned', " FILE and Safe's app"), when: 'the calls depend on the present time' }],
     )
   const earlier = await listApprovers(network, safe, hash)
   const approvals = owners.filter(owner => owner === sender || earlier.includes(owner))
@@ -142,10 +145,11 @@ export async function planSafeStep(network: GovernedNetwork, safe: OwnedSafe, re
       `${sender} is no owner of the Safe ${address}: use the key of ${owners.join(' or ')}`,
     )
   if (isNew && earlier.length > 0 && !expected && !request.isRepeatable)
-    throw inputError(
+    throw refusal(
       'other-safe-transaction',
-      `${earlier.join(', ')} has approved these calls as ${name}. If they are still to be made, add --safe-tx ${hash}`,
+      `${earlier.join(', ')} has approved these calls as ${name}`,
       { actual: hash },
+      [{ ...byInput('add', 'safeTx', ` ${hash}`), when: 'they are still to be made' }],
     )
   const step = { address, nonce: Number(nonce), hash, threshold, approvals, isFirst: earlier.length === 0, executes }
   const approval = { label: `approve ${name}`, address, abi: approvalsAbi, functionName: 'approveHash', args: [hash] }
@@ -157,7 +161,3 @@ export async function planSafeStep(network: GovernedNetwork, safe: OwnedSafe, re
   if (approvals.some(owner => owner !== sender)) return { ...step, call }
   return { ...step, call, signCall: async sign => ({ ...execution, args: [...transaction, await sign(typedData)] }) }
 }
-
-/** What happens next, while the transaction lacks approvals. */
-export const describeNextOwner = ({ nonce, hash, approvals, threshold }: SafeStep): string =>
-  `The Safe has not made the calls yet: its transaction ${nonce} has ${approvals.length} of ${threshold} approvals. The next owner runs the same command, with --safe-tx ${hash}`

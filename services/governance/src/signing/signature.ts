@@ -1,6 +1,9 @@
 /** Turns what wallets and devices return into the signature that the contracts take: of an account, or of a Safe. */
+
 import { withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import {
   type Address,
@@ -94,10 +97,11 @@ async function joinOwners(network: GovernedNetwork, address: Address, digest: He
   }
   const signature = concat([...byOwner].sort(([a], [b]) => (BigInt(a) < BigInt(b) ? -1 : 1)).map(([, one]) => one))
   if (byOwner.size >= safe.threshold) return signature
-  throw inputError(
+  throw refusal(
     'too-few-signatures',
-    `${byOwner.size} of the ${safe.threshold} owners that the Safe ${address} needs have signed. The next owner repeats the command with --signature ${signature}`,
+    `${byOwner.size} of the ${safe.threshold} owners that the Safe ${address} needs have signed`,
     { signed: [...byOwner.keys()], needed: safe.threshold, signature },
+    [byInput('the next owner repeats the command with', 'signature', ` ${signature}`)],
   )
 }
 

@@ -109,25 +109,25 @@ function findingNotice(
       packLine(hearing, reader),
       ...(overrulings.length > 0 ? voteLines(overrulings, reader) : openingLines(hearing, reader)),
       ...(count > 1
-        ? [`    ${count} findings wait against this committee. Add --all to overrule them all at once.`]
+        ? [
+            `    ${count} findings wait against this committee. Add ${reader.commands.overruleAll} to overrule them all at once.`,
+          ]
         : []),
     ].join('\n'),
   }
 }
 
-const openingLines = ({ aepId }: HearingView, { seat, page }: Reader): string[] => [
+const openingLines = ({ aepId }: HearingView, { seat, page, commands }: Reader): string[] => [
   '    If the pack is false, do nothing. If it is true, one seat opens the decision, and four must vote for it in time:',
-  `    nexus nvm open --seat ${seat ?? 'N'} --overrule ${aepId} --reason TEXT`,
+  `    ${commands.overrule(aepId, seat)}`,
   ...(page ? [`    ${page}/#/decision/new/overrule`] : []),
 ]
 
-const voteLines = (overrulings: readonly DecisionView[], { seat, page }: Reader): string[] => [
+const voteLines = (overrulings: readonly DecisionView[], { seat, page, commands }: Reader): string[] => [
   '    If the pack is false, do nothing. If it is true, open no other decision: one that overrules the finding is open.',
   ...overrulings.flatMap(({ id, state, remains }) => [
     `    Decision ${shortId(id)} still needs: ${remains}.`,
-    state === 'open'
-      ? `    nexus nvm vote --decision ${id} --seat ${seat ?? 'N'} --choice yes --reason TEXT`
-      : `    nexus nvm execute --decision ${id}`,
+    `    ${state === 'open' ? commands.voteYes(id, seat) : commands.executeDecision(id)}`,
     ...(page ? [`    ${page}/#/decision/${id}`] : []),
   ]),
 ]

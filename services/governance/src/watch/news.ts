@@ -10,7 +10,21 @@ import type { ReplacementView } from '../lost-seats.ts'
 import type { DecisionDescription } from '../nvm/describe.ts'
 import { changeLines, indented } from './lines.ts'
 
+/** A notice names an action, and the command spells it. Each function returns what to type. */
+export interface CommandLines {
+  showDecision(decisionId: string): string
+  voteYes(decisionId: string, seat: number | undefined): string
+  executeDecision(decisionId: string): string
+  keepSeat(seat: number): string
+  overrule(aepId: string, seat: number | undefined): string
+  /** What to add, so that one decision overrules all findings against a committee. */
+  overruleAll: string
+  consentToRecovery(railId: bigint | number): string
+  stayInQuorum(railId: bigint | number): string
+}
+
 export interface Reader {
+  commands: CommandLines
   /** Without a seat, nobody is reminded to vote. */
   seat?: number | undefined
   /** Of the web pages. */
@@ -18,7 +32,7 @@ export interface Reader {
 }
 
 /** The effects of a decision. The proposer's text stays on its line. */
-export function contentLines(decision: DecisionDescription, { page }: Reader): string[] {
+export function contentLines(decision: DecisionDescription, { page, commands }: Reader): string[] {
   const { decisionId, isAssessmentMissing, openedBy } = decision
   const { assessment, rationale, rationaleUrl } = decision.untrusted
   return [
@@ -29,7 +43,7 @@ export function contentLines(decision: DecisionDescription, { page }: Reader): s
     ...changeLines(decision),
     ...(rationale ? [`Seat ${openedBy} says why: ${rationale}`] : []),
     ...(rationaleUrl ? [`Seat ${openedBy} says why at: ${rationaleUrl}`] : []),
-    page ? `${page}/#/decision/${decisionId}` : `nexus nvm show --decision ${decisionId}`,
+    page ? `${page}/#/decision/${decisionId}` : commands.showDecision(decisionId),
   ].map(indented)
 }
 
@@ -73,7 +87,7 @@ const announcementNotice = ({ id, by, usableFrom, call }: AnnouncementView): Fin
 export const announcementNotices = (all: readonly AnnouncementView[]): Finding[] =>
   all.filter(({ state }) => state === 'waiting' || state === 'usable').map(announcementNotice)
 
-export const replacementNotice = ({ successor, owner, from }: ReplacementView): Finding => ({
+export const replacementNotice = ({ successor, owner, from }: ReplacementView, { commands }: Reader): Finding => ({
   ...{ kind: 'replacement', subject: `${successor.seatId} ${successor.owner} ${from}` },
-  message: `Seat ${successor.seatId} of ${owner} goes to ${successor.owner} on ${formatUtcSeconds(from)}, because its key is called lost. Its holder stops this with \`nexus nvm still-here --seat ${successor.seatId}\`.`,
+  message: `Seat ${successor.seatId} of ${owner} goes to ${successor.owner} on ${formatUtcSeconds(from)}, because its key is called lost. Its holder stops this with \`${commands.keepSeat(successor.seatId)}\`.`,
 })

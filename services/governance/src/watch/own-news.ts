@@ -47,7 +47,7 @@ export async function readOwnNews(chain: Chain, now: number, reader: Reader, rea
     findHearingSteps(chain, readItem),
     readItem('the rails', () => listRails(chain)),
   ])
-  const recoveries = await Promise.all(rails.map(rail => findRecoveryNotices(chain, rail, readItem)))
+  const recoveries = await Promise.all(rails.map(rail => findRecoveryNotices(chain, rail, reader.commands, readItem)))
   return [
     ...decisions.flatMap(view => decisionNews(chain, view, decision => passedNotice(decision, now, reader))),
     ...steps,

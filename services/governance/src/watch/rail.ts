@@ -1,4 +1,5 @@
 /** Notices for the members of a rail. */
+
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
@@ -10,11 +11,13 @@ import { isOpenState, proposalStates } from '../rail/proposal.ts'
 import { resolveRail } from '../rail/read.ts'
 import { isOpenRecovery, readRecovery, recoveryText } from '../rail/recovery.ts'
 import { changeLines, indented } from './lines.ts'
+import type { CommandLines } from './news.ts'
 
 /** One notice for each state of a proposal that members can still decide or stop. */
 export async function findRailNotices(
   network: GovernedNetwork,
   reference: number | string,
+  commands: CommandLines,
   readItem: ReadItem,
 ): Promise<Finding[]> {
   const rail = await resolveRail(network, reference)
@@ -32,20 +35,21 @@ export async function findRailNotices(
     })
     if (notice) notices.push(notice)
   }
-  return [...notices, ...(await findRecoveryNotices(network, rail, readItem))]
+  return [...notices, ...(await findRecoveryNotices(network, rail, commands, readItem))]
 }
 
 /** One notice when a recovery is requested, and one when its 90 days begin. */
 export async function findRecoveryNotices(
   network: GovernedNetwork,
   rail: Rail,
+  commands: CommandLines,
   readItem: ReadItem,
 ): Promise<Finding[]> {
   const recovery = await readItem(`the recovery of rail ${rail.id}`, () => readRecovery(network, rail))
   if (!recovery || !isOpenRecovery(recovery)) return []
   const { recoveryId, state } = recovery
-  const consent = `A seat prepares the consent: nexus rail recover consent --rail ${rail.id} --reason "…" --out calls.json`
-  const lines = [recoveryText(rail, recovery), ...(state === 'requested' ? [consent] : [])]
+  const consent = `A seat prepares the consent: ${commands.consentToRecovery(rail.id)}`
+  const lines = [recoveryText(rail, recovery, commands), ...(state === 'requested' ? [consent] : [])]
   const message = [`Rail ${rail.id} is recovering its quorum:`, ...lines.map(indented)].join('\n')
   return [{ kind: 'recovery', subject: `${recoveryId} ${state}`, message }]
 }

@@ -94,7 +94,7 @@ export async function readSeatNews(chain: Chain, now: number, reader: Reader, re
   return [
     ...decisions.flatMap(view => decisionNews(chain, view, noticesOf)),
     ...announcementNotices(announcements),
-    ...(replacement ? [replacementNotice(replacement)] : []),
+    ...(replacement ? [replacementNotice(replacement, reader)] : []),
     ...(await findHearingNotices(chain, reader, readItem, decisions)),
   ]
 }

@@ -1,6 +1,7 @@
 /** Finds the header of a list below titles and empty rows. */
 
 import { excerpt, Refusal } from '../refusal.ts'
+import type { Remedy } from '../remedies.ts'
 import { type Dialect, plainName } from './dialect.ts'
 import { recordAt } from './records.ts'
 import type { Role, RoleColumn } from './rival-columns.ts'
@@ -66,6 +67,8 @@ export interface ColumnSpec {
   meaning?: RoleColumn['meaning']
   /** The error for a list without it. An optional column has none. */
   ifMissing?: string | undefined
+  /** The remedies of that error. */
+  remedies?: readonly Remedy[]
 }
 export type Columns<Column extends string> = Readonly<Record<Column, ColumnSpec>>
 
@@ -116,6 +119,7 @@ export function requireColumns<Column extends string>(
 ): NamedHeader<Column> {
   if (header?.missing.length === 0) return header
   const [first] = (header?.missing ?? listColumns(columns)).map(column => columns[column])
-  if (first?.chosen === undefined) throw new Refusal('no-column', first?.ifMissing ?? 'there is no header')
+  if (first?.chosen === undefined)
+    throw new Refusal('no-column', first?.ifMissing ?? 'there is no header', {}, { remedies: first?.remedies ?? [] })
   throw new Refusal('no-column', `no column is called "${excerpt(first.chosen)}": check the name in the header`)
 }

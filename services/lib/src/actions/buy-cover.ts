@@ -6,8 +6,8 @@ import type { Finding } from '@nexus/cover/sale/findings'
 import type { SellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { nameOverride } from '../findings.ts'
 import { type PurchaseParameters, preparePurchase } from '../purchase.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireBoolean, requireParameters } from '../usage.ts'
 import { type Prepared, sendAction } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
@@ -81,5 +81,5 @@ export async function prepareBuyCover(
   requireBoolean('again', parameters.again)
   requireBoolean('beyondBonds', parameters.beyondBonds)
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
-  return preparePurchase(client, parameters).catch(nameOverride)
+  return preparePurchase(client, parameters).catch(throwForSdk)
 }

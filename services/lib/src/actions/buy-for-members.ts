@@ -1,8 +1,8 @@
 import type { SentCall } from '@nexus/actions/send-calls'
 import type { MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
 import type { Client } from 'viem'
-import { nameOverride } from '../findings.ts'
 import { type GroupPurchaseParameters, prepareGroupPurchase } from '../purchase.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
 import { type Prepared, sendAction } from '../write.ts'
 import type { BoughtCover, BuyCoverErrorCode } from './buy-cover.ts'
@@ -47,5 +47,5 @@ export async function prepareBuyForMembers(
   requireBoolean('again', parameters.again)
   requireBoolean('beyondBonds', parameters.beyondBonds)
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
-  return prepareGroupPurchase(client, parameters).catch(nameOverride)
+  return prepareGroupPurchase(client, parameters).catch(throwForSdk)
 }

@@ -4,6 +4,7 @@ import { type DesignOffers, type OfferBasis, offerDesign } from '@nexus/cover/de
 import type { SaleOptions } from '@nexus/cover/design/sale'
 import { getCatalogue } from '../catalogue.ts'
 import { type PriceAmount, priceAmount } from '../price-amount.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireParameters } from '../usage.ts'
 import type { PriceCoverErrorCode } from './price-cover.ts'
 
@@ -45,7 +46,9 @@ export type CreateOffersErrorCode =
 export async function createOffers(parameters: CreateOffersParameters): Promise<CreateOffersReturnType> {
   requireParameters(parameters, '{ design, history, year }')
   const study = await openStudy(getCatalogue(), parameters)
-  const { implausible, offers, operatorsPercent, basis, skipped } = await offerDesign(study, parameters)
+  const { implausible, offers, operatorsPercent, basis, skipped } = await offerDesign(study, parameters).catch(
+    throwForSdk,
+  )
   const money = (minorUnits: bigint) => priceAmount(minorUnits, study.design.limit.decimals)
   return {
     implausible,

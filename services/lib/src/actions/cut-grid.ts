@@ -3,6 +3,7 @@ import { cutGrids } from '@nexus/cover/grid/cut'
 import type { Meaning } from '@nexus/cover/grid/known-products'
 import { cutTableText, tableNotes } from '@nexus/cover/grid/table'
 import { inputError } from '@nexus/kit/errors'
+import { throwForSdk } from '../remedies.ts'
 import { requireParameters } from '../usage.ts'
 
 export interface CutGridParameters {
@@ -57,6 +58,15 @@ export async function cutGrid(parameters: CutGridParameters): Promise<CutGridRet
   if (stepDays !== null && !(Number.isInteger(stepDays) && stepDays >= 1 && stepDays <= 99))
     throw inputError('usage', `invalid \`stepDays\` ${stepDays}: expected 1 to 99`)
   const { values = null, unit = null, product = null } = parameters
-  const cut = await cutGrids({ files, areas: places.map(parsePlace), variable, from, stepDays, values, unit, product })
+  const cut = await cutGrids({
+    files,
+    areas: places.map(parsePlace),
+    variable,
+    from,
+    stepDays,
+    values,
+    unit,
+    product,
+  }).catch(throwForSdk)
   return { history: [...cutTableText(cut)].join(''), notes: tableNotes(cut) }
 }

@@ -4,6 +4,7 @@ import { findProposal, type RailReference, resolveRail } from '@nexus/governance
 import type { Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireNetwork } from '../usage.ts'
 
 export interface RailParameters extends NetworkParameters {
@@ -33,7 +34,7 @@ export async function getRailProposal(
   requireNetwork(client, parameters, '{ manifest, proposalId }')
   const network = await connect(client, parameters.manifest)
   return withChainErrors(async () => {
-    const rail = await resolveRail(network, parameters.rail)
+    const rail = await resolveRail(network, parameters.rail).catch(throwForSdk)
     return readProposalDescription(network, rail, await findProposal(network, rail, parameters.proposalId))
   })
 }

@@ -4,6 +4,7 @@ import { resolveRail } from '@nexus/governance/rail/read'
 import type { Client } from 'viem'
 import { connect } from '../connect.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireNetwork } from '../usage.ts'
 import type { RailParameters } from './get-rail-proposal.ts'
 
@@ -36,5 +37,7 @@ export async function getRailProposals(
   requireNetwork(client, parameters, '{ manifest }')
   const { manifest, rail, limit } = parameters
   const network = await connect(client, manifest)
-  return withChainErrors(async () => readProposalDescriptions(network, await resolveRail(network, rail), limit))
+  return withChainErrors(async () =>
+    readProposalDescriptions(network, await resolveRail(network, rail).catch(throwForSdk), limit),
+  )
 }

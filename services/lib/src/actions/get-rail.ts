@@ -5,6 +5,7 @@ import { dataText } from '@nexus/kit/published-text'
 import type { Client } from 'viem'
 import { connect } from '../connect.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireNetwork } from '../usage.ts'
 import type { RailParameters } from './get-rail-proposal.ts'
 
@@ -24,7 +25,9 @@ export type GetRailErrorCode = RailErrorCode
 export async function getRail(client: Client, parameters: GetRailParameters): Promise<GetRailReturnType> {
   requireNetwork(client, parameters, '{ manifest, rail }')
   const network = await connect(client, parameters.manifest)
-  const rail = await withChainErrors(async () => readRail(network, await resolveRail(network, parameters.rail)))
+  const rail = await withChainErrors(async () =>
+    readRail(network, await resolveRail(network, parameters.rail).catch(throwForSdk)),
+  )
   const description = visibleText(dataText(rail.settings.metadataURI))
   return { ...rail, untrusted: { name: visibleText(rail.name), description } }
 }

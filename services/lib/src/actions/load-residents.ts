@@ -6,6 +6,7 @@ import { readRoll } from '@nexus/funding/residents/roll'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
+import { throwForSdk } from '../remedies.ts'
 import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 
 export interface LoadResidentsParameters extends WriteParameters, ListedPersons {
@@ -33,7 +34,7 @@ export async function prepareLoadResidents(
   const sender = await connectSender(client, parameters)
   const persons = parsePersons(parameters.persons)
   const roll = await readRoll(sender.network, parameters.register, parameters.secret)
-  const changes = await planChanges(sender.network, roll, { ...parameters, persons })
+  const changes = await planChanges(sender.network, roll, { ...parameters, persons }).catch(throwForSdk)
   if (changes.calls[0]) await simulateCall(sender, changes.calls[0])
   return changes
 }

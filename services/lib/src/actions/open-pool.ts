@@ -9,8 +9,8 @@ import type { Finding } from '@nexus/cover/sale/findings'
 import type { Address, Client, Hex } from 'viem'
 import { isAddress } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { nameOverride } from '../findings.ts'
 import { prepareRehearsedOpening } from '../opening.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
 import { type Prepared, sendAction, type WriteParameters } from '../write.ts'
 
@@ -139,6 +139,6 @@ export async function prepareOpenPool(
   requireBoolean('skipRehearsal', parameters.skipRehearsal)
   const { complaintBond, asset } = parameters.pool ?? {}
   if (typeof complaintBond === 'string') requireClearAmount(complaintBond, isAddress(asset) ? undefined : asset)
-  const { parsed: _, ...opening } = await prepareRehearsedOpening(client, parameters).catch(nameOverride)
+  const { parsed: _, ...opening } = await prepareRehearsedOpening(client, parameters).catch(throwForSdk)
   return opening
 }

@@ -5,6 +5,7 @@ import { readCommitteeId } from '@nexus/staking/operator-bonds/terms'
 import type { Address, Client, Hex } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireParameters } from '../usage.ts'
 import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 
@@ -40,7 +41,7 @@ export async function preparePostBond(
     throw inputError('usage', 'list the operators of `committee` once each, in ascending order of their addresses')
   const operator = parseRecipient(parameters.operator ?? account.address, 'operator')
   const committeeId = await readCommitteeId(network, [operators, pqKeyHashes, quorum, BigInt(number)])
-  await checkBondPost(network, { committeeId, members: operators, operator, activeFrom: undefined })
+  await checkBondPost(network, { committeeId, members: operators, operator, activeFrom: undefined }).catch(throwForSdk)
   const { calls } = await planBondPost({ chain: network, account: account.address }, committeeId, operator)
   return { calls, committeeId }
 }

@@ -16,6 +16,7 @@ import { readLateWarnings } from '@nexus/governance/treasury/twins'
 import type { Client, Hex } from 'viem'
 import type { CheckedCalls } from '../checked-calls.ts'
 import type { SendErrorCode } from '../errors.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireNetwork } from '../usage.ts'
 import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 
@@ -79,7 +80,7 @@ export async function prepareProposeDecision<const Call extends CallInput>(
   const context: SeatContext = { chain: sender.network, account: sender.account.address, ownSeat }
   const { rationale, rationaleUri, assessment, again } = parameters
   const action = proposing({ rationale, rationaleUri, assessment, calls, citedAeps, nonce, again })
-  const planned = await planParsed(context, action, {})
+  const planned = await planParsed(context, action, {}).catch(throwForSdk)
   const [{ sentence: _, ...call }] = planned.calls as [ActionCall] // without a charter or a vote, it only opens
   const opening = await withChainErrors(() => describeOpening(sender.network, seat, planned.proposal))
   await simulateCall(sender, call)

@@ -17,6 +17,7 @@ import type { Client, Hex } from 'viem'
 import type { CheckedCalls } from '../checked-calls.ts'
 import type { SendErrorCode } from '../errors.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireNetwork } from '../usage.ts'
 import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 import type { RailParameters } from './get-rail-proposal.ts'
@@ -74,7 +75,7 @@ export async function prepareProposeToRail<const Call extends CallInput>(
   const aepIds = parseCitations(parameters.citedAeps)
   const sender = await connectSender(client, parameters)
   const { network } = sender
-  const rail = await withChainErrors(() => resolveRail(network, parameters.rail))
+  const rail = await withChainErrors(() => resolveRail(network, parameters.rail)).catch(throwForSdk)
   const { action } = parameters
   if (action && parameters.calls) throw inputError('usage', 'give either `calls` or `action`')
   const calls = action
@@ -82,7 +83,7 @@ export async function prepareProposeToRail<const Call extends CallInput>(
     : encodeCalls(parameters.calls ?? [], contractsOf(manifest, rail))
   const again = parameters.again || (action?.kind === 'spendTable' && action.again)
   const draft = { calls, description, aepIds, effects, again }
-  return planChecked(() => withChainErrors(() => planProposing(sender, rail, draft)))
+  return planChecked(() => withChainErrors(() => planProposing(sender, rail, draft))).catch(throwForSdk)
 }
 
 /**

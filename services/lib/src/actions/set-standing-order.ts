@@ -4,6 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'
+import { sdkText } from '../remedies.ts'
 import { requireNetwork } from '../usage.ts'
 import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetFacilityErrorCode } from './get-facility.ts'
@@ -50,5 +51,6 @@ export async function prepareSetStandingOrder(
   requireNetwork(client, parameters, '{ manifest, facility, roll }')
   const facility = parseRecipient(parameters.facility, 'facility')
   if (typeof parameters.roll !== 'boolean') throw inputError('usage', 'invalid `roll`: expected true or false')
-  return planOrder(await connectSender(client, parameters), facility, parameters.roll)
+  const { calls, warnings } = await planOrder(await connectSender(client, parameters), facility, parameters.roll)
+  return { calls, warnings: warnings.map(sdkText) }
 }

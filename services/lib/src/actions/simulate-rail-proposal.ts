@@ -8,6 +8,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Client } from 'viem'
 import type { CheckedCalls } from '../checked-calls.ts'
 import { connect } from '../connect.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireNetwork } from '../usage.ts'
 import { type GetRailProposalErrorCode, getRailProposal, type RailParameters } from './get-rail-proposal.ts'
 
@@ -44,7 +45,7 @@ export async function simulateRailProposal<const Call extends CallInput>(
   if ((proposalId === undefined) === (calls === undefined))
     throw inputError('usage', 'nothing to simulate: give either `proposalId` or `calls`')
   const network = await connect(client, manifest)
-  const rail = await withChainErrors(() => resolveRail(network, parameters.rail))
+  const rail = await withChainErrors(() => resolveRail(network, parameters.rail)).catch(throwForSdk)
   const proposal =
     proposalId === undefined ? null : await getRailProposal(client, { manifest, rail: rail.id, proposalId })
   const encoded = proposal?.calls ?? encodeCalls(calls ?? [], contractsOf(manifest, rail))

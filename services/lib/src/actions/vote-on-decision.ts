@@ -14,6 +14,7 @@ import { messageText } from '@nexus/kit/message'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import type { DecisionErrorCode } from '../governance-errors.ts'
+import { throwForSdk } from '../remedies.ts'
 import { requireNetwork } from '../usage.ts'
 import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 
@@ -93,7 +94,7 @@ export async function prepareVoteOnDecision(
     const input = { decision: decisionId, choice, reason: rationale }
     const { calls, ballot, warnings } = await planParsed(context, voteAction, input)
     return { calls, decision, seat, ballot, ...(warnings.length > 0 && { warnings: warnings.map(messageText) }) }
-  })
+  }).catch(throwForSdk)
 }
 
 /**

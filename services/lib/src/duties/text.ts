@@ -1,24 +1,14 @@
 /** A duty as lines of text, for the command and for e-mails. */
+import type { CommandLines } from '@nexus/governance/watch/news'
 import { printable } from '@nexus/kit/printable'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
-import type { DutyDescription, OpenField } from './describe.ts'
+import type { DutyDescription } from './describe.ts'
 import { kindOf } from './kinds.ts'
 
 const MAX_QUOTED_LENGTH = 300
 
-function placeholderOf({ name, type, choices }: OpenField): string {
-  const value = choices ? `'${choices.join('|')}'` : type === 'text' || type === 'reason' ? 'TEXT' : name.toUpperCase()
-  return ` --set ${name}=${value}`
-}
-
-const quoted = (word: string) => (/^[\w.:/@=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
-
-export function commandOf(duty: DutyDescription): string {
-  const { command } = kindOf(duty)
-  if (command) return `nexus help ${command}`
-  const needed = duty.action.fields.filter(({ isOptional }) => !isOptional)
-  return `nexus duty ${quoted(duty.id)}${needed.map(placeholderOf).join('')}`
-}
+/** The command's spelling of a duty, and of the actions that news name. */
+export type DutyCommands = CommandLines & { duty(duty: DutyDescription): string }
 
 /** Rounded down, so that nobody counts on time that is not there. */
 function timeLeftText(seconds: number): string {
@@ -31,7 +21,7 @@ function timeLeftText(seconds: number): string {
 export const titleOf = ({ headline, task }: DutyDescription): string => headline ?? task
 
 /** The lines below the title. A stranger's text is marked, and stays on its line. @param site the URL of the web app */
-export function detailLines(duty: DutyDescription, now: number, site = ''): string[] {
+export function detailLines(duty: DutyDescription, now: number, commands: DutyCommands, site = ''): string[] {
   const { headline, task, deadline, untrusted, page } = duty
   const words = untrusted?.replace(/\s+/g, ' ').trim() ?? ''
   const excerpt = words.length > MAX_QUOTED_LENGTH ? `${words.slice(0, MAX_QUOTED_LENGTH)}…` : words
@@ -41,6 +31,6 @@ export function detailLines(duty: DutyDescription, now: number, site = ''): stri
     `If you do nothing: ${duty.ifSilent}`,
     ...(excerpt ? [`Written by others, and not checked: ${JSON.stringify(excerpt)}`] : []),
     `Page: ${site ? `${site.replace(/\/+$/, '')}/` : ''}${page}`,
-    `Command (${kindOf(duty).command ?? duty.action.title}): ${commandOf(duty)}`,
+    `Command (${kindOf(duty).command ?? duty.action.title}): ${commands.duty(duty)}`,
   ].map(printable)
 }

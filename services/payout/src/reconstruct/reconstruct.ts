@@ -1,6 +1,8 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import type { ProofFile } from '@nexus/kit/proof-file'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import type { IndexOptions } from '@nexus/runtime/rpc/command-endpoint'
 import type { Address, Hex } from 'viem'
 import { openChain } from './chain.ts'
@@ -99,9 +101,11 @@ async function openPayout(options: ReconstructOptions): Promise<Payout> {
   const payoutTx = tx.toLowerCase() as Hex
   const chain = await openChain(rpcUrl, firstBlock, manifest, scan ? {} : indexes)
   if (manifest && manifest.chainId !== chain.chainId)
-    throw inputError(
+    throw refusal(
       'wrong-chain',
-      `the endpoint serves chain ${chain.chainId}, but the manifest is for chain ${manifest.chainId}: check --rpc and --manifest`,
+      `the endpoint serves chain ${chain.chainId}, but the manifest is for chain ${manifest.chainId}`,
+      {},
+      [byInput('check', ['rpc', 'manifest'])],
     )
   if (proof) requireProofOf(proof, chain, payoutTx)
   return {

@@ -3,8 +3,9 @@
 import { type ActionContext, type ActionPlan, actionCall, inOrder, planApprovalOf } from '@nexus/actions/action'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { inputError } from '@nexus/kit/errors'
 import { amountValue } from '@nexus/kit/message'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { readCommitteeVersions } from './held.ts'
@@ -23,10 +24,11 @@ export interface BondPost {
 export async function checkBondPost(network: Readable, post: BondPost): Promise<void> {
   const { committeeId, members, operator, activeFrom } = post
   if (!members.some(member => isAddressEqual(member, operator)))
-    throw inputError(
+    throw refusal(
       'not-a-member',
-      `${operator} is in none of the files, so its bond would back nothing: name a member with --operator`,
+      `${operator} is in none of the files, so its bond would back nothing`,
       { operator, members },
+      [byInput('name a member with', 'operator')],
     )
   if (activeFrom === undefined) return
   const { client, manifest } = network
@@ -43,10 +45,17 @@ export async function checkBondPost(network: Readable, post: BondPost): Promise<
   if (current === 0 || activeFrom >= earliestAt) return
   // The frozen OperatorBonds lets a member post again for an announced committee. EvidenceBonds refuses that itself.
   if ((await readCommitteeVersions(network)).has(committeeId)) return
-  throw inputError(
+  throw refusal(
     'too-late',
-    `a committee can no longer start at ${formatUtcSeconds(activeFrom)}, so this bond would back nothing: agree on an --active-from after ${formatUtcSeconds(earliestAt)}, with time for the decision. If your own call of \`announce\` has that time as its number and a later start, give --number ${activeFrom}`,
+    `a committee can no longer start at ${formatUtcSeconds(activeFrom)}, so this bond would back nothing`,
     { activeFrom, earliestAt },
+    [
+      byInput('agree on an', 'activeFrom', ` after ${formatUtcSeconds(earliestAt)}, with time for the decision`),
+      {
+        ...byInput('give', 'number', ` ${activeFrom}`),
+        when: 'your own call of `announce` has that time as its number and a later start',
+      },
+    ],
   )
 }
 

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { cutGrid } from '@nexus/lib/index'
+import { sdkText } from '@nexus/lib/remedies'
 import { expect } from 'chai'
 import { parsePlace, readAreas } from '../../../../services/cover/src/grid/areas.ts'
 import { cutGrids } from '../../../../services/cover/src/grid/cut.ts'
@@ -104,7 +105,7 @@ describe('nexus grid cut', () => {
     expect(await of(part, 10)).to.deep.equal(['rain (mm)', 'dekad', '2024-05-3', '2.2'])
     expect(await of(month, null)).to.deep.equal(['rain (mm)', 'date', '2024-05', '2.2'])
     expect(await of(green, null)).to.deep.equal(['ndvi', 'date', '2016-05-08', '2.2'])
-    const problemOf = async (file: string) => (await of(file, null).catch(error => error)).message
+    const problemOf = async (file: string) => sdkText(await of(file, null).catch(error => error))
     expect(await problemOf(part)).to.include('add `stepDays` 10, or 5')
     expect(await problemOf(map)).to.include('add `variable` with ndvi')
   })

@@ -108,7 +108,7 @@ describe('facilities', () => {
     const { warnings } = await setStandingOrder(as(bob), { manifest, facility, roll: true })
     expect(warnings[0])
       .to.match(/^1320.* have not rolled/)
-      .and.include(`--account ${bob.address}`)
+      .and.not.include('--account')
     await goTo(seasonStart(w, 1))
     await gains(bob, -1_680)
     await keeper.stop()

@@ -2,7 +2,6 @@ import { inputError } from '@nexus/kit/errors'
 import type { Command } from 'commander'
 import { action, build, group } from '../../shared/define.ts'
 import { jsonOption, optionalList, required } from '../../shared/fields.ts'
-import { withFlagNames } from '../../shared/flag-names.ts'
 import { newOptions, poolOptions, renewOptions } from '../design/options.ts'
 import { backtestOptions, historyArgs, priceOptions } from './options.ts'
 
@@ -16,7 +15,7 @@ const backtest = action({
   example: `kisumu.csv ${COVER}`,
   args: historyArgs,
   options: backtestOptions,
-  run: input => withFlagNames(backtestOptions, async () => (await import('./run.ts')).backtest(input)),
+  run: async input => (await import('./run.ts')).backtest(input),
 })
 
 const price = action({
@@ -25,7 +24,7 @@ const price = action({
   example: `kisumu.csv ${COVER} --add "capital: 5 % of limit" --add "commission: 15 % of premium"`,
   args: historyArgs,
   options: priceOptions,
-  run: input => withFlagNames(priceOptions, async () => (await import('./run.ts')).price(input)),
+  run: async input => (await import('./run.ts')).price(input),
 })
 
 const verify = action({
@@ -72,7 +71,7 @@ const pool = action({
     more: optionalList('designs', 'More designs for the same pool'),
   },
   options: poolOptions,
-  run: input => withFlagNames(poolOptions, async () => (await import('../design/pool.ts')).writePoolFile(input)),
+  run: async input => (await import('../design/pool.ts')).writePoolFile(input),
 })
 
 const renew = action({
@@ -81,7 +80,7 @@ const renew = action({
   example: 'long-rains-2027-pool.json',
   args: { pool: required('file', 'Pool file that `nexus cover pool` or an earlier renewal wrote') },
   options: renewOptions,
-  run: input => withFlagNames(renewOptions, async () => (await import('../design/pool.ts')).renewPoolFile(input)),
+  run: async input => (await import('../design/pool.ts')).renewPoolFile(input),
 })
 
 export const COVER_DESCRIPTION =

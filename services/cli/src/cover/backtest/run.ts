@@ -16,11 +16,10 @@ import { type BacktestResult, runBacktest } from '@nexus/cover/backtest/run'
 import type { Study } from '@nexus/cover/backtest/study'
 import { sellsAtTechnicalPrice, withPricing } from '@nexus/cover/pricing/price'
 import { inputError } from '@nexus/kit/errors'
-import { nameFlags } from '../../shared/flag-names.ts'
 import { emit, jsonText } from '../../shared/output.ts'
 import { lineProgress } from '../../shared/progress.ts'
 import { overPlaces, removeCheckpoints, resumable } from '../many-places.ts'
-import { type BacktestInput, coverOptions, type PriceInput } from './options.ts'
+import type { BacktestInput, PriceInput } from './options.ts'
 import { readOutlines } from './outlines.ts'
 import { backtestDocument, backtestText, placesSummary, placesText, pricesText, priceText } from './print.ts'
 import { askForStudy } from './study.ts'
@@ -82,7 +81,7 @@ export async function backtest(input: BacktestInput): Promise<void> {
 export async function price(input: PriceInput): Promise<void> {
   const { file, settings = [], add, json = false } = input
   const { design, ...history } = choosePrice(await askForStudy(file, settings, input, {}), input, true)
-  const loadings = [...design.loadings, ...add.map(text => parseLoading(text, design.limit))]
+  const loadings = [...design.loadings, ...add.map(text => parseLoading(text, design.limit, '--add'))]
   const study = { ...history, design: { ...design, loadings }, isForFigures: true }
   if (input.overwrite && input.workbook === undefined)
     throw inputError('usage', '--overwrite has no effect without --workbook: leave it out')
@@ -110,7 +109,7 @@ function choosePrice(
   const { pricing, climateChange } = study.design.written
   if (technical || pricing || (isForSale && sellsAtTechnicalPrice(study)) || `${climateChange}`.includes('°'))
     return withPricing(study, year)
-  if (climateChange !== undefined) parseChange(`${climateChange}`)
+  if (climateChange !== undefined) parseChange(`${climateChange}`, '--climate-change')
   if (year === undefined) return study
   throw inputError('usage', '--year has no effect on the burning cost: add --technical, or "pricing": {} to the design')
 }
@@ -144,11 +143,11 @@ async function runPlaces(study: Study, output: Pick<BacktestInput, 'json'>): Pro
 async function runWithProgress(study: Study, output: Pick<BacktestInput, 'json'>): Promise<BacktestResult> {
   const result = await runPlaces(study, output)
   if (result.kind === 'single') return result
-  const places = result.places.map(place => ({ ...place, problem: nameFlags(coverOptions, place.problem) }))
+  const { places } = result
   const [first] = places
   if (first !== undefined && places.every(({ report }) => report === null))
     throw inputError('no-result', `no place has a result. ${first.name}: ${first.problem}`, {
       skipped: places.map(({ name, problem }) => ({ place: name, problem })),
     })
-  return { ...result, places }
+  return result
 }

@@ -113,7 +113,7 @@ function designFromOptions(
       `add ${flags}: say what the cover pays for the measurements in ${file}, or give the file of a design`,
     )
   }
-  const limit = parseMoney(amount)
+  const limit = parseMoney(amount, '--limit')
   const missing = parseMissingDays(maxMissingDays)
   const pairs = settings.map(setting => setting.split(/=(.*)/s).slice(0, 2) as [string, string])
   const isGiven = (name: string) => pairs.some(([key]) => key === name)

@@ -9,8 +9,7 @@ import { listSheetVariables } from '@nexus/cover/sheet/from-template'
 import { describeProduct, type GridOrigin, gridOfTable, UNNAMED_PRODUCT } from '@nexus/evidence/packs/grid-origin'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { withFlagNames } from '../../shared/flag-names.ts'
-import { type NewOptions, newOptions } from './options.ts'
+import type { NewOptions } from './options.ts'
 
 /** Writes the past of the places beside the design. */
 export async function fetchGridHistory(
@@ -32,7 +31,7 @@ export async function fetchGridHistory(
   if (variable !== 'rain' && source !== ERA5)
     throw inputError('wrong-source', `${source} has only rain: for heat, use --source ${ERA5}`)
   const table = `${file.slice(0, -extname(file).length)}.csv`
-  const { origin = null } = await withFlagNames(newOptions, async () => {
+  const cutTable = async () => {
     const areas = [
       ...place.map(parsePlace),
       ...(places === undefined ? [] : await readAreas(places, nameField, options.encoding)),
@@ -42,7 +41,8 @@ export async function fetchGridHistory(
     if (cut.origin !== undefined && other === undefined) return cut
     const problem = other === undefined ? 'does not record its cells' : `also has the place "${other}"`
     throw inputError('exists', `${table} ${problem}: move it away, or give the design another name`)
-  })
+  }
+  const { origin = null } = await cutTable()
   notes.push(
     `The past is in ${printable(table)}, from ${source}. Operators make the same table: nexus grid cut --terms ${printable(file)} --out ${printable(table)}`,
   )

@@ -27,13 +27,12 @@ import { isSeriesService } from '@nexus/evidence/packs/read-named'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { requireAbsent } from '../../shared/files.ts'
-import { withFlagNames } from '../../shared/flag-names.ts'
 import { readPracticeClock } from '../../shared/practice.ts'
 import type { Questions } from '../../shared/questions.ts'
 import { askingOf, readChoices, showingOnlyWaits, splitSetting } from '../../source/asking.ts'
 import { overPlaces } from '../many-places.ts'
 import { namePlace } from './grid.ts'
-import { type NewOptions, newOptions } from './options.ts'
+import type { NewOptions } from './options.ts'
 
 export interface Asked {
   /** No publisher or pack describes the history. */
@@ -181,8 +180,8 @@ export async function namedDesign(
     from: options.from,
     columns: variables ? variableColumns(source, bound, variables) : [{ name: column }],
   }
-  const history = await withFlagNames(newOptions, () =>
-    overPlaces('Fetching', options, onPlace => fetchHistoryFile(table, source, bound, { ...request, onPlace })),
+  const history = await overPlaces('Fetching', options, onPlace =>
+    fetchHistoryFile(table, source, bound, { ...request, onPlace }),
   )
   await history.write()
   if (history.resumed > 0) notes.push(`An earlier run had fetched ${history.resumed} of ${bound.length} places`)

@@ -279,7 +279,7 @@ async function designFrom(given: Asked): Promise<WrittenDesign> {
   const gauges = options.source === 'stations' ? { gauges: await gaugesFor(asked, template) } : {}
   const limit = await questions.ask(options.limit ?? template?.design?.limit, {
     ...LIMIT,
-    read: answer => parseMoney(answer),
+    read: answer => parseMoney(answer, '--limit'),
   })
   const written = {
     name: options.name ?? basename(file, extname(file)).replace(/[-_]+/g, ' '),

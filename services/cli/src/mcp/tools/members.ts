@@ -1,4 +1,5 @@
 /** What a member asks about her rail, her cover and the seats. */
+
 import { describeHeldCovers } from '@nexus/cover/onchain/pools/holdings'
 import type { Rail } from '@nexus/governance/contracts'
 import { readSeatsWithStandIns } from '@nexus/governance/lost-seats'
@@ -9,6 +10,7 @@ import { findRail, readRail } from '@nexus/governance/rail/read'
 import { readRecovery } from '@nexus/governance/rail/recovery'
 import { endTogether } from '@nexus/governance/seats'
 import { z } from 'zod'
+import { commandLines } from '../../shared/command-lines.ts'
 import type { CommandNetwork } from '../../shared/network.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { othersName, othersWords } from '../others-words.ts'
@@ -50,7 +52,12 @@ async function railSummary(network: CommandNetwork, rail: Rail) {
     name: othersWords(rail.name),
     // Votes stay in the contract's units, like those of the members in the same answer.
     ...(recovery && {
-      recovery: recoveryText({ id: rail.id, governor: rail.governor }, recovery, nameConsenter(network.manifest)),
+      recovery: recoveryText(
+        { id: rail.id, governor: rail.governor },
+        recovery,
+        commandLines,
+        nameConsenter(network.manifest),
+      ),
     }),
     budget: budget &&
       asset && {

@@ -176,7 +176,7 @@ function lossesText(report: Report): string[] {
             ? []
             : [`Hedging effectiveness: ${percent(amounts.hedgingEffectiveness)} of the variance of losses is gone`]),
           amounts.relativeBenefit === null
-            ? `No relative insurance benefit: an income of ${moneyText(amounts.income, limit)} does not bear these losses and the premium. Give another one with --income`
+            ? `No relative insurance benefit: an income of ${moneyText(amounts.income, limit)} does not bear these losses and the premium. Give another income`
             : `Relative insurance benefit: ${percent(amounts.relativeBenefit)} of that of a perfect cover, for an income of ${moneyText(amounts.income, limit)} in a good year`,
         ]),
   ]

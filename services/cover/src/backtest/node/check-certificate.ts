@@ -65,7 +65,7 @@ function parseCertificate(file: string, json: unknown): Certificate {
   const known = json as Partial<Certificate> | null
   if (known?.certificate === 'nexus cover' && known.version === CERTIFICATE_VERSION && Array.isArray(known.covers))
     return known as Certificate
-  throw inputError('bad-certificate', `${file} is not a certificate that \`nexus cover backtest --out\` wrote`, {
+  throw inputError('bad-certificate', `${file} is not a certificate that \`nexus cover backtest\` wrote`, {
     file,
   })
 }

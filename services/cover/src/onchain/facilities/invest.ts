@@ -5,6 +5,7 @@ import { requireNoToken } from '@nexus/actions/payee'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
+import type { Advice } from '@nexus/kit/remedies'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { brakeError } from '../brake.ts'
@@ -87,12 +88,17 @@ export function countWaiting({ facility: { next, curator, readAt, brake }, holdi
 }
 
 /** Says how to carry out an order that is due. Empty if none is. */
-export function describeDueRoll(season: Season): string[] {
+export function describeDueRoll(season: Season): Advice[] {
   const { facility, next, readAt, asset } = season.facility
   const assets = countWaiting(season)
   if (!next || readAt < next.rollsFrom || assets === 0n || season.facility.brake) return []
   return [
-    `${amountText(assets, asset)} have not rolled yet. They can until ${formatUtcSeconds(next.rollsUntil)}, if there is room. Without a keeper: nexus pool roll ${facility} --account ${season.holding.owner}`,
+    {
+      reason: `${amountText(assets, asset)} have not rolled yet. They can until ${formatUtcSeconds(next.rollsUntil)}, if there is room`,
+      remedies: [
+        { name: 'rollCapital', value: { facility, account: season.holding.owner }, when: 'no keeper does it' },
+      ],
+    },
   ]
 }
 
@@ -101,7 +107,7 @@ export async function planOrder(
   { network, account }: Sender,
   facility: Address,
   roll: boolean,
-): Planned<{ warnings: string[] }> {
+): Planned<{ warnings: Advice[] }> {
   const [first, ...later] = await readSeasons(network, facility, account.address)
   if (roll) requireCurator(first.facility)
   const calls = [first, ...later]

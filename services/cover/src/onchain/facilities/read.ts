@@ -5,6 +5,7 @@ import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
 import { readEvents } from '@nexus/runtime/events/read'
 import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, getAddress, type Hex, zeroAddress } from 'viem'
@@ -68,7 +69,7 @@ export const hasFacilities = ({ contracts }: Pick<Manifest, 'contracts'>): boole
 export function facilitiesContract({ contracts }: Pick<Manifest, 'contracts'>) {
   const address = contracts?.['Facilities']
   if (address) return { address, abi: facilitiesAbi } as const
-  throw inputError('no-facilities', 'this network has no facilities yet: add them with `nexus pool facility --deploy`')
+  throw refusal('no-facilities', 'this network has no facilities yet', {}, [{ name: 'deployFacilities', value: true }])
 }
 
 async function readRecord({ client, manifest }: Readable, facility: Address) {

@@ -17,6 +17,7 @@ import { riskField } from '@nexus/actions/risk'
 import { toSender } from '@nexus/actions/sender'
 import { amountValue } from '@nexus/kit/message'
 import { refusal } from '@nexus/kit/refusal'
+import { adviceText } from '@nexus/kit/remedies'
 import { type Claim, readList } from '../../terms/distribution/list.ts'
 import { batchesOf } from '../distribution/calls.ts'
 import { planHouseholdPayouts } from '../distribution/claims.ts'
@@ -109,7 +110,8 @@ export const stopStandingOrder = defineAction({
   done: say('orderStopped'),
   fields: { facility: addressField(say('facility')) },
   async plan(context, { facility }) {
-    const { calls, warnings } = await planOrder(toSender(context), facility, false)
+    const { calls, warnings: advice } = await planOrder(toSender(context), facility, false)
+    const warnings = advice.map(one => adviceText({}, one))
     if (calls.length === 0) throw refusal('no-order', say('noOrder'), { warnings })
     return {
       calls: calls.map(call => ({ ...call, sentence: say('stopOrderCall', { facility: `${call.args[0]}` }) })),

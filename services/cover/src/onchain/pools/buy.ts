@@ -6,6 +6,8 @@ import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
 import { sum } from '@nexus/kit/bigint'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, isAddressEqual } from 'viem'
@@ -205,10 +207,11 @@ async function requireNothingPending({ network: { client }, account: { address }
 function requireAddable(members: readonly Member[], { insured, partlyInsured }: MembersStanding): void {
   const holders = insured.length + partlyInsured.length
   if (members.length <= MAX_MEMBERS || holders === 0) return
-  throw inputError(
+  throw refusal(
     'bad-members',
-    `${holders} of ${members.length} members already hold this cover, and a list of more than ${MAX_MEMBERS} is never added to that: write the whole sum that each should hold, and leave out \`again\``,
+    `${holders} of ${members.length} members already hold this cover, and a list of more than ${MAX_MEMBERS} is never added to that: write the whole sum that each should hold`,
     { members: members.length, holders },
+    [byInput('leave out', 'again')],
   )
 }
 
@@ -231,14 +234,20 @@ function requireMembers(members: readonly Member[]): void {
 /** Opens the list on chain. Until then its holder looks like any unused account, and a keeper cannot tell that it lacks the list. */
 async function planList(network: Readable, list: DistributionTerms, asset: Asset, windowEndsAt: number) {
   if (!isAddressEqual(asset.address, list.asset))
-    throw inputError('other-asset', `the list shares the token ${list.asset}, and the pool pays ${asset.address}`, {
-      asset: asset.address,
-    })
+    throw refusal(
+      'other-asset',
+      `the list shares the token ${list.asset}, and the pool pays ${asset.address}`,
+      {
+        asset: asset.address,
+      },
+      [{ name: 'listAsset', value: asset.address }],
+    )
   if (list.claimsEndAt <= windowEndsAt)
-    throw inputError(
+    throw refusal(
       'claims-end-early',
       `the claims of the list end at ${formatUtcSeconds(list.claimsEndAt)}, before the cover can pay: they must end well after ${formatUtcSeconds(windowEndsAt)}`,
       { claimsEndAt: list.claimsEndAt, windowEndsAt },
+      [{ name: 'laterClaimsEnd', value: true }],
     )
   const distribution = await findDistribution(network, list)
   const calls = preparation(network, list, distribution, { waiting: 0n, collected: 0n, unclaimed: 0n })

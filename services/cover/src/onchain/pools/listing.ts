@@ -2,7 +2,6 @@
 
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Hex, parseAbi } from 'viem'
 
 const abi = parseAbi(['function listedAt(uint256 poolId) view returns (uint256)'])
@@ -22,6 +21,3 @@ export async function readListedAt({ client, manifest }: Readable, poolId: Hex):
 /** Null on a network that lists no pools. A listing can come too late for a cover: `readBacking` says whether bonds can repay it. */
 export const readIsListed = async (network: Readable, poolId: Hex): Promise<boolean | null> =>
   canListPools(network.manifest) ? (await readListedAt(network, poolId)) !== null : null
-
-export const listingAdvice = ({ poolId, startsAt }: { poolId: Hex; startsAt: number }): string =>
-  `operators' bonds repay no false evidence until the pool is listed. From ${formatUtcSeconds(startsAt)}, that is a duty of the seats, or before the hand-over of the admin: nexus pool list-for-compensation ${poolId} --as-calls`

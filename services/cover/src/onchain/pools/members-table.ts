@@ -3,6 +3,7 @@
 import type { Unit } from '@nexus/actions/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { excerpt, Refusal } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import { accountOf } from '@nexus/kit/tables/account'
 import { columnName } from '@nexus/kit/tables/header'
 import { hasExtraCells, type ListOptions, openList, tidy } from '@nexus/kit/tables/list'
@@ -106,11 +107,16 @@ function sumPlace(header: readonly string[], { symbol }: Unit, needsSums: boolea
   })
   const [found, other] = names.filter(name => SUM_COLUMNS.includes(name))
   if (!needsSums && found)
-    throw new Refusal('which-column', `the column "${found}" and --amount both give the sums: leave out one of them`)
+    throw new Refusal(
+      'which-column',
+      `the column "${found}" and the amount for all both give the sums: leave out one of them`,
+    )
   if (needsSums && !found)
     throw new Refusal(
       'no-column',
-      'no column of sums: call it "sum insured" in the header, or give all the same --amount',
+      'no column of sums: call it "sum insured" in the header',
+      {},
+      { remedies: [orByInput('give all the same', 'amount')] },
     )
   if (other) throw new Refusal('which-column', `"${found}" and "${other}" can both be the sum insured: rename one`)
   return found ? names.indexOf(found) : -1

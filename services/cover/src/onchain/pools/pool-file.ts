@@ -6,6 +6,7 @@ import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { refusal } from '@nexus/kit/refusal'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events/read'
 import { readPoolsVersion, takesCumulativeReadings } from '@nexus/runtime/pools/version'
@@ -182,9 +183,11 @@ export async function parsePool(network: Readable, definition: unknown, options:
   const bonds = maxBondPercent > 0 ? network.manifest.operatorBonds : null
   // A test network has the contract for bonds, with a bond of zero.
   if (bonds === undefined || (bonds !== null && (await quorumOfBonds(network)) === null))
-    throw inputError(
+    throw refusal(
       'no-bonds',
       'operators of this chain have no bonds, so a pool with maxBondPercent could never sell: use a chain with bonds, or leave out maxBondPercent',
+      {},
+      [{ name: 'buyBeyondBonds', value: true, when: 'you leave it out' }],
     )
   const planned = offers.map(offer => offer.planned)
   const paysEarly = planned.some(({ parts }) => parts.some(({ windows }) => isCumulative(windows)))

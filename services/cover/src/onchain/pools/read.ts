@@ -5,6 +5,7 @@ import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { decodeFormula, type Formula } from '@nexus/kit/formula'
+import { refusal } from '@nexus/kit/refusal'
 import { type EventClient, readEvents } from '@nexus/runtime/events/read'
 import { coverPoolsOf } from '@nexus/runtime/pools/contract'
 import { type Address, type Hash, type Hex, toHex, zeroAddress } from 'viem'
@@ -166,10 +167,15 @@ export async function readOpenCover(network: Readable, coverId: Hex): Promise<{ 
   const cover = await coverAt(network, coverId)
   const status = coverStatuses[cover.status]
   if (status === 'open') return { cover, asset: await assetOfPool(network, poolIdOf(coverId)) }
-  throw inputError('cover-closed', `cover ${coverId} is closed (${status}): its holders can collect what it paid`, {
-    coverId,
-    status,
-  })
+  throw refusal(
+    'cover-closed',
+    `cover ${coverId} is closed (${status}): its holders can collect what it paid.`,
+    {
+      coverId,
+      status,
+    },
+    [{ name: 'step', value: 'collect' }],
+  )
 }
 
 export async function formulaOf(

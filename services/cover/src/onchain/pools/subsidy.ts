@@ -6,6 +6,8 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Readable } from '@nexus/actions/reading'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { refusal } from '@nexus/kit/refusal'
+import { byInput } from '@nexus/kit/remedies'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import { readPoolsVersion } from '@nexus/runtime/pools/version'
@@ -80,7 +82,10 @@ export async function planFunding(
       { coverId, saleEndsAt },
     )
   const seller = funding.seller ?? subsidy.seller
-  if (!seller) throw inputError('no-seller', 'no seller is named yet: name the account that may spend the budget')
+  if (!seller)
+    throw refusal('no-seller', 'no seller is named yet, who may spend the budget', {}, [
+      byInput('name that account with', 'seller'),
+    ])
   if (pool.isManagerSeller && !isAddressEqual(seller, pool.manager))
     throw inputError('bad-seller', `only ${pool.manager} can buy from this pool: name that account as the seller`, {
       manager: pool.manager,

@@ -68,9 +68,14 @@ export async function planPurchaseForGroup(context: ActionContext, id: Hex, allo
   requireOpenSale(offer)
   const limit = amountValue(limitAssets, asset)
   if (!canInsure(offer, limitAssets))
-    throw refusal('sold-out', say('groupLacksCapital', { capacity: amountValue(offer.capacityAssets, asset), limit }), {
-      groupPoolId: offer.pool.poolId,
-    })
+    throw refusal(
+      'sold-out',
+      say('groupLacksCapital', { capacity: amountValue(offer.capacityAssets, asset), limit }),
+      {
+        groupPoolId: offer.pool.poolId,
+      },
+      [{ name: 'endPool', value: offer.pool.poolId }],
+    )
   const { calls, priceAssets, findings, measurement } = await planPurchase(toSender(context), {
     coverId,
     sumInsuredAssets: limitAssets,

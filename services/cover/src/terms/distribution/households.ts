@@ -1,4 +1,5 @@
 import { excerpt, Refusal } from '@nexus/kit/refusal'
+import { orByInput } from '@nexus/kit/remedies'
 import { accountOf } from '@nexus/kit/tables/account'
 import { plainName } from '@nexus/kit/tables/dialect'
 import type { Columns, NamedHeader } from '@nexus/kit/tables/header'
@@ -50,8 +51,8 @@ export interface HouseholdTable {
 type Row = ListRow<Column>
 type ForEachRow = (visit: (row: Row) => void) => void
 
-const NO_ACCOUNTS = 'no column of accounts: call it "account" in the header, or name it with --account-column'
-const NO_WEIGHTS = 'no column of weights: call it "weight" in the header, name it with --weight-column, or say --equal'
+const NO_ACCOUNTS = 'no column of accounts: call it "account" in the header'
+const NO_WEIGHTS = 'no column of weights: call it "weight" in the header'
 
 /** Finds the columns, and adds the weights up. It keeps no row, but reads the table again for each pass. @throws Refusal */
 export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice = {}): HouseholdTable {
@@ -60,10 +61,22 @@ export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice 
     recipientId: { names: ['recipient id'] },
     initiator: { names: ['initiator'] },
     approver: { names: ['approver'] },
-    account: { names: COLUMNS.account, role: 'account', chosen: choice.account, ifMissing: NO_ACCOUNTS },
+    account: {
+      names: COLUMNS.account,
+      role: 'account',
+      chosen: choice.account,
+      ifMissing: NO_ACCOUNTS,
+      remedies: [orByInput('name it with', 'accountColumn')],
+    },
     weight: choice.equal
       ? { names: [] }
-      : { names: COLUMNS.weight, role: 'amount', chosen: choice.weight, ifMissing: NO_WEIGHTS },
+      : {
+          names: COLUMNS.weight,
+          role: 'amount',
+          chosen: choice.weight,
+          ifMissing: NO_WEIGHTS,
+          remedies: [orByInput('name it with', 'weightColumn'), orByInput('say', 'equal')],
+        },
   }
   const list = openList(source, { noun: 'households', maxRows: MAX_HOUSEHOLDS, columns, readsStatuses: true }, choice)
   if (!choice.equal && choice.weight === undefined) requireOneWeight(list.header)
@@ -106,7 +119,9 @@ function requireOneWeight({ names }: NamedHeader<Column>): void {
   if (found.length > 1)
     throw new Refusal(
       'which-column',
-      `"${found.join('" and "')}" can both be the weight: name the right one with --weight-column`,
+      `"${found.join('" and "')}" can both be the weight: rename one`,
+      {},
+      { remedies: [orByInput('name the right one with', 'weightColumn')] },
     )
 }
 

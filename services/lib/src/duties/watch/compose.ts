@@ -6,7 +6,7 @@ import { printable } from '@nexus/kit/printable'
 import { describeDuty } from '../describe.ts'
 import { kindOf } from '../kinds.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import { detailLines, titleOf } from '../text.ts'
+import { type DutyCommands, detailLines, titleOf } from '../text.ts'
 import type { Gathered } from './gather.ts'
 import type { DutyJournal, DutyNotice, Entry } from './journal.ts'
 import type { Recipient } from './recipients.ts'
@@ -37,6 +37,7 @@ interface ComposeDeps {
   snapshot: Snapshot | undefined
   /** The URL of the web app. */
   site: string | undefined
+  commands: DutyCommands
 }
 
 const NOT_READ = '    Warning: what it would do could not be read. Look at its page.'
@@ -52,7 +53,7 @@ async function explain(chain: Snapshot, duty: Duty): Promise<string[]> {
 }
 
 export async function compose(
-  { journal, snapshot, site }: ComposeDeps,
+  { journal, snapshot, site, commands }: ComposeDeps,
   to: Recipient,
   gathered: Gathered,
 ): Promise<Entry> {
@@ -66,7 +67,7 @@ export async function compose(
 
   async function write(chain: Snapshot, open: Gathered['duties'][number], occasion: Occasion, about?: News) {
     const duty = { ...describeDuty(open), account: open.account }
-    const details = detailLines(duty, chain.now, site).map(line => `    ${line}`)
+    const details = detailLines(duty, chain.now, commands, site).map(line => `    ${line}`)
     if (about) {
       const message = [await readMessage(about), printable(`    Your duty: ${titleOf(duty)}`), ...details].join('\n')
       return { kind: about.kind, subject: about.subject, message, duty }

@@ -1,9 +1,11 @@
 /** Reads all that concerns one recipient. */
+
 import type { Duty } from '@nexus/actions/duty'
 import { seatsOf } from '@nexus/governance/nvm/own-seat'
 import { readSeats } from '@nexus/governance/seats'
 import { isForSeats, type WatchConfig } from '@nexus/governance/watch/config'
 import type { Contact } from '@nexus/governance/watch/contacts'
+import type { CommandLines } from '@nexus/governance/watch/news'
 import { readOwnNews } from '@nexus/governance/watch/own-news'
 import { findRailNotices } from '@nexus/governance/watch/rail'
 import { type News, readSeatNews } from '@nexus/governance/watch/read-news'
@@ -44,14 +46,20 @@ function startGathering(snapshot: Snapshot) {
   return { found, readItem, readDuties, readHeldSeats }
 }
 
-export async function gatherForContact(snapshot: Snapshot, contact: Contact, page?: string): Promise<Gathered> {
+export async function gatherForContact(
+  snapshot: Snapshot,
+  contact: Contact,
+  commands: CommandLines,
+  page?: string,
+): Promise<Gathered> {
   const { found, readItem, readDuties, readHeldSeats } = startGathering(snapshot)
   const seats = await readHeldSeats()
   const [seat] = contact.account ? seatsOf(seats, contact.account) : seats.filter(one => one.seatId === contact.seat)
   const account = contact.account ?? seat?.owner
   const [duties, news = []] = await Promise.all([
     account ? readDuties(account) : [],
-    seat && readItem('the news', () => readSeatNews(snapshot, snapshot.now, { seat: seat.seatId, page }, readItem)),
+    seat &&
+      readItem('the news', () => readSeatNews(snapshot, snapshot.now, { seat: seat.seatId, page, commands }, readItem)),
   ])
   return { ...found, duties, news }
 }
@@ -72,7 +80,11 @@ function listShared(lists: readonly Gathered['duties'][]): Gathered['duties'] {
 }
 
 /** For the settings `seat`, `account` and `rail`, or none of them. */
-export async function gatherForAlerts(snapshot: Snapshot, config: WatchConfig): Promise<Gathered> {
+export async function gatherForAlerts(
+  snapshot: Snapshot,
+  config: WatchConfig,
+  commands: CommandLines,
+): Promise<Gathered> {
   const { found, readItem, readDuties, readHeldSeats } = startGathering(snapshot)
   const { seat, account, rail, page } = config
 
@@ -88,13 +100,13 @@ export async function gatherForAlerts(snapshot: Snapshot, config: WatchConfig): 
     return [...listShared(lists), ...duties]
   }
   const readNews = async (read: typeof readSeatNews) =>
-    (await readItem('the news', () => read(snapshot, snapshot.now, { seat, page }, readItem))) ?? []
+    (await readItem('the news', () => read(snapshot, snapshot.now, { seat, page, commands }, readItem))) ?? []
 
   const [duties, news] = await Promise.all([
     Promise.all([isForSeats(config) ? readSeatDuties() : [], account ? readDuties(account) : []]),
     Promise.all([
       ...(isForSeats(config) ? [readNews(readSeatNews), readNews(readOwnNews)] : []),
-      rail ? readItem(`rail ${rail}`, () => findRailNotices(snapshot, rail, readItem)) : [],
+      rail ? readItem(`rail ${rail}`, () => findRailNotices(snapshot, rail, commands, readItem)) : [],
     ]),
   ])
   return {

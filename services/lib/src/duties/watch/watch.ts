@@ -14,6 +14,7 @@ import { isOverQuota } from '@nexus/runtime/rpc/failures'
 import { keccak256, toBytes } from 'viem'
 import { memoized } from '../../directory/chain.ts'
 import { type Snapshot, takeSnapshot } from '../snapshot/snapshot.ts'
+import type { DutyCommands } from '../text.ts'
 import { compose } from './compose.ts'
 import { type Gathered, gatherForAlerts, gatherForContact, type Unread } from './gather.ts'
 import { openDutyJournal } from './journal.ts'
@@ -33,7 +34,12 @@ function senderOf({ manifest }: ChainReader, config: WatchConfig): string {
 }
 
 /** @param open gives the chain for each look, so that a running watcher follows a new manifest */
-export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = async () => chain) {
+export function openDutyWatch(
+  chain: ChainReader,
+  config: WatchConfig,
+  commands: DutyCommands,
+  open = async () => chain,
+) {
   const { contactsFile, page: site } = config
   const sender = senderOf(chain, config)
   const journal = openDutyJournal(config.databaseFile)
@@ -84,8 +90,8 @@ export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = as
       const once = memoized<Gathered>()
       const gather = ({ contact }: Recipient) =>
         contact
-          ? once(targetOf(contact), () => gatherForContact(snapshot, contact, site))
-          : gatherForAlerts(snapshot, config)
+          ? once(targetOf(contact), () => gatherForContact(snapshot, contact, commands, site))
+          : gatherForAlerts(snapshot, config, commands)
       return [snapshot, await Promise.all(recipients.map(gather))]
     } catch (error) {
       const unread = [{ item: 'the chain', code: failureCodeOf(error), error }]
@@ -103,7 +109,10 @@ export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = as
       const ofFile = problems.map(problem => ({ item: `its contacts, ${problem}`, code: 'bad-contacts' }))
       const unread: Unread[] = [...gathered.flatMap(one => one.unread), ...ofFile]
       const entryFor = async (to: Recipient, found: Gathered, more: readonly Finding[]) =>
-        [to, await compose({ journal, snapshot, site }, to, { ...found, news: [...found.news, ...more] })] as const
+        [
+          to,
+          await compose({ journal, snapshot, site, commands }, to, { ...found, news: [...found.news, ...more] }),
+        ] as const
       const entries = recipients.flatMap((to, n) =>
         gathered[n] ? entryFor(to, gathered[n], ownNews(to, to === own ? unread : gathered[n].unread)) : [],
       )

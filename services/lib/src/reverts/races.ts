@@ -1,5 +1,8 @@
+import type { Message } from '@nexus/kit/message'
+import { say } from './messages.ts'
+
 /** The errors that two people who act at once can cause, by the key of the text that they share. Some others have a text of their own. */
-const RACES: Readonly<Record<string, readonly string[]>> = {
+const RACES = {
   'done-already': [
     'AccessManagerAlreadyScheduled',
     'AlreadyRevoked',
@@ -198,7 +201,9 @@ const RACES: Readonly<Record<string, readonly string[]>> = {
   'stopped-already': ['Nvm_EmergencyTooSoon', 'Pause_NotLonger', 'Pause_TooSoon'],
 }
 
-export const findRaceText = (error: string): string | undefined =>
-  Object.keys(RACES).find(key => RACES[key]?.includes(error))
+export function findRaceText(error: string): Message | undefined {
+  const key = (Object.keys(RACES) as (keyof typeof RACES)[]).find(one => RACES[one].includes(error)) // its own keys
+  return key && say(key)
+}
 
 export const raceErrors: readonly string[] = Object.values(RACES).flat()
