@@ -78,7 +78,7 @@ export function readPayeeTable(
         ? COLUMNS
         : error instanceof SheetQuestion
           ? `${error.question.message}: put all payees on one sheet`
-          : error.message.replace(/name the right one with .*/, 'rename one'),
+          : error.message,
     )
   }
 }

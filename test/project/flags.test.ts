@@ -10,10 +10,11 @@ const read = (file: string) => readFileSync(file, 'utf8')
 const PACKAGES = 'services/{actions,cover,funding,governance,lib,staking}/src/**/*.ts'
 const ENTRIES = ['services/lib/src/{index,actions,payments,testing}.ts', 'dapp/src/**/*.{ts,tsx}']
 
-/** These modules name the flags of Node, npm, Anvil or Web3Signer, and none of ours. */
+/** These modules have the flags of Node, npm, Anvil or Web3Signer, or the boundary of a form, and no flag of ours. */
 const OF_OTHER_PROGRAMS = [
   'evidence/src/aep/recompute.ts',
   'lib/src/testing/clock.ts',
+  'payments/providers/stellar/disbursements.ts',
   'runtime/src/on-demand.ts',
   'runtime/src/process/no-maglev.ts',
   'runtime/src/signer/remote.ts',

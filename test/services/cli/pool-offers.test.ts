@@ -120,7 +120,7 @@ describe('pools with fixed offers', () => {
     expect(again.json().sent).to.equal(false)
     expect(await world.read('pool', 'list')).to.include(poolId)
     const create = (verb: string) => world.nexus(keeper, 'pool', verb, world.file('pool.json'), ...key)
-    const [byCreate, byOpen] = [await create('create'), await create('offer')]
+    const [byCreate, byOpen] = [await create('create'), await create('open')]
     expect(byOpen.stdout + byOpen.stderr)
       .to.include(poolId)
       .and.equal(byCreate.stdout + byCreate.stderr)

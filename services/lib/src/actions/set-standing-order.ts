@@ -52,5 +52,5 @@ export async function prepareSetStandingOrder(
   const facility = parseRecipient(parameters.facility, 'facility')
   if (typeof parameters.roll !== 'boolean') throw inputError('usage', 'invalid `roll`: expected true or false')
   const { calls, warnings } = await planOrder(await connectSender(client, parameters), facility, parameters.roll)
-  return { calls, warnings: warnings.map(sdkText) }
+  return { calls, warnings: warnings.map(one => sdkText(one)) }
 }

@@ -38,7 +38,9 @@ const isOpen = (note: string | undefined): boolean => note !== undefined && note
 /** Records what the bank told a person about an upload of unknown fate. A lost file is sent again. @throws NexusError `no-such-upload` */
 export async function decideUpload(notes: Notes, id: string, fate: UploadFate): Promise<void> {
   if (!/^\w[\w.-]*$/.test(id) || !isOpen(notes.get(noteKey(id))))
-    throw inputError('no-such-upload', `no upload with the ID ${id} waits for a decision: leave out --${fate}`, { id })
+    throw inputError('no-such-upload', `no upload with the ID ${id} waits for a decision: leave the decision out`, {
+      id,
+    })
   await notes.set(noteKey(id), fate)
 }
 
