@@ -43,6 +43,7 @@ export type Step =
   | 'priceAgain'
   | 'registerDonor'
   | 'setActivationDays'
+  | 'signForContract'
   | 'simulateBalances'
   | 'simulateCalls'
   | 'voteWithDeadline'
@@ -106,7 +107,6 @@ export type CommandInput =
   | 'template'
   | 'to'
   | 'unsigned'
-  | 'wallet'
   | 'weightColumn'
 
 export type Input = SharedInput | CommandInput

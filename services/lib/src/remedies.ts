@@ -52,6 +52,7 @@ const STEPS: Record<Step, string | null> = {
   priceAgain: 'price the cover again on the data of its source, since a price holds only for the data that were priced',
   registerDonor: 'call `registerDonor` first',
   setActivationDays: null,
+  signForContract: 'sign on its behalf',
   simulateBalances: 'commit to the balances only',
   simulateCalls: null,
   voteWithDeadline: 'the seat must vote again with `deadlineAt`',

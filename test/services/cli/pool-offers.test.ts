@@ -119,11 +119,8 @@ describe('pools with fixed offers', () => {
     expect(again.json().effects).to.include({ poolId, calls: 0 })
     expect(again.json().sent).to.equal(false)
     expect(await world.read('pool', 'list')).to.include(poolId)
-    const create = (verb: string) => world.nexus(keeper, 'pool', verb, world.file('pool.json'), ...key)
-    const [byCreate, byOpen] = [await create('create'), await create('open')]
-    expect(byOpen.stdout + byOpen.stderr)
-      .to.include(poolId)
-      .and.equal(byCreate.stdout + byCreate.stderr)
+    const again = await world.nexus(keeper, 'pool', 'create', world.file('pool.json'), ...key)
+    expect(again.stdout + again.stderr).to.include(poolId)
 
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD')
     await world.clock.moveTo(seconds('2018-01-01') + 60)

@@ -1,5 +1,5 @@
 /** Spells the actions that notices name, as their reader types them. */
-import type { CommandLines } from '@nexus/governance/watch/news'
+import type { CommandLines } from '@nexus/governance/command-lines'
 
 export const commandLines: CommandLines = {
   showDecision: id => `nexus nvm show --decision ${id}`,

@@ -57,6 +57,7 @@ const STEPS: Record<Step, string> = {
     'price the cover again on the data of its source, since a price holds only for the data that were priced. "histories" in the pool file names the priced files',
   registerDonor: 'run `nexus round register` first',
   setActivationDays: 'set --activation-days',
+  signForContract: 'add --wallet ADDRESS',
   simulateBalances: 'simulate with --balances-only',
   simulateCalls: 'simulate them again with `nexus rail simulate`',
   voteWithDeadline: 'the seat must vote again with --until',

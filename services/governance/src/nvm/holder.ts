@@ -1,6 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
 import { refusal } from '@nexus/kit/refusal'
-import { byInput } from '@nexus/kit/remedies'
 import { type Hex, hashTypedData } from 'viem'
 import type { SeatView } from '../seats.ts'
 import type { Signer } from '../signed-file.ts'
@@ -40,7 +39,7 @@ export function requireHolder(seat: SeatView, by: Signer, where = ''): void {
     { seatId: seat.seatId, signer: by, seat: seat.signer, isContract },
     [
       isContract
-        ? byInput('add', 'wallet', ' ADDRESS')
+        ? { name: 'step', value: 'signForContract' }
         : { name: 'look', value: { subject: 'seats', what: 'the keys' } },
     ],
   )

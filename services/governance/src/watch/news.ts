@@ -1,7 +1,9 @@
 /** What a seat must hear of, though it need do nothing. */
+
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
 import { MISSING_ASSESSMENT } from '../assessment.ts'
+import type { CommandLines } from '../command-lines.ts'
 import { type ChoiceName, choiceNames, shortId } from '../decision.ts'
 import type { AnnouncementView } from '../decisions.ts'
 import { callLines } from '../decode.ts'
@@ -9,19 +11,6 @@ import { warningLines } from '../effects/read.ts'
 import type { ReplacementView } from '../lost-seats.ts'
 import type { DecisionDescription } from '../nvm/describe.ts'
 import { changeLines, indented } from './lines.ts'
-
-/** A notice names an action, and the command spells it. Each function returns what to type. */
-export interface CommandLines {
-  showDecision(decisionId: string): string
-  voteYes(decisionId: string, seat: number | undefined): string
-  executeDecision(decisionId: string): string
-  keepSeat(seat: number): string
-  overrule(aepId: string, seat: number | undefined): string
-  /** What to add, so that one decision overrules all findings against a committee. */
-  overruleAll: string
-  consentToRecovery(railId: bigint | number): string
-  stayInQuorum(railId: bigint | number): string
-}
 
 export interface Reader {
   commands: CommandLines

@@ -4,6 +4,7 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
+import type { CommandLines } from '../command-lines.ts'
 import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { type RailProposalDescription, readProposalDescription } from '../rail/describe.ts'
 import { createdProposals } from '../rail/list.ts'
@@ -11,7 +12,6 @@ import { isOpenState, proposalStates } from '../rail/proposal.ts'
 import { resolveRail } from '../rail/read.ts'
 import { isOpenRecovery, readRecovery, recoveryText } from '../rail/recovery.ts'
 import { changeLines, indented } from './lines.ts'
-import type { CommandLines } from './news.ts'
 
 /** One notice for each state of a proposal that members can still decide or stop. */
 export async function findRailNotices(

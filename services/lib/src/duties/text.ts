@@ -1,5 +1,5 @@
 /** A duty as lines of text, for the command and for e-mails. */
-import type { CommandLines } from '@nexus/governance/watch/news'
+import type { CommandLines } from '@nexus/governance/command-lines'
 import { printable } from '@nexus/kit/printable'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { DutyDescription } from './describe.ts'

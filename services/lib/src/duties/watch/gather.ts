@@ -1,11 +1,11 @@
 /** Reads all that concerns one recipient. */
 
 import type { Duty } from '@nexus/actions/duty'
+import type { CommandLines } from '@nexus/governance/command-lines'
 import { seatsOf } from '@nexus/governance/nvm/own-seat'
 import { readSeats } from '@nexus/governance/seats'
 import { isForSeats, type WatchConfig } from '@nexus/governance/watch/config'
 import type { Contact } from '@nexus/governance/watch/contacts'
-import type { CommandLines } from '@nexus/governance/watch/news'
 import { readOwnNews } from '@nexus/governance/watch/own-news'
 import { findRailNotices } from '@nexus/governance/watch/rail'
 import { type News, readSeatNews } from '@nexus/governance/watch/read-news'
