@@ -119,8 +119,6 @@ describe('pools with fixed offers', () => {
     expect(again.json().effects).to.include({ poolId, calls: 0 })
     expect(again.json().sent).to.equal(false)
     expect(await world.read('pool', 'list')).to.include(poolId)
-    const again = await world.nexus(keeper, 'pool', 'create', world.file('pool.json'), ...key)
-    expect(again.stdout + again.stderr).to.include(poolId)
 
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD')
     await world.clock.moveTo(seconds('2018-01-01') + 60)
