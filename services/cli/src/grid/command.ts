@@ -13,9 +13,18 @@ import { printable } from '@nexus/kit/printable'
 import { Refusal } from '@nexus/kit/refusal'
 import { namesInput } from '@nexus/kit/remedies'
 import type { Command } from 'commander'
-import { action, build, flagName, group } from '../shared/define.ts'
+import { action, build, group } from '../shared/define.ts'
 import { encodingOption } from '../shared/encoding.ts'
-import { type Input, jsonOption, oneOf, optional, optionalList, repeated, required } from '../shared/fields.ts'
+import {
+  flagName,
+  type Input,
+  jsonOption,
+  oneOf,
+  optional,
+  optionalList,
+  repeated,
+  required,
+} from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { lineProgress } from '../shared/progress.ts'

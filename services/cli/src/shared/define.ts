@@ -3,13 +3,13 @@
  * writes to it.
  */
 
-import { AsyncLocalStorage } from 'node:async_hooks'
 import { inputError } from '@nexus/kit/errors'
 import { looksLikeId } from '@nexus/kit/looks-like-id'
 import { Argument, Command, Option, type OptionValues } from 'commander'
 import { shownName } from '../aliases.ts'
 import { withExample } from './example.ts'
-import type { Field, Fields, Input } from './fields.ts'
+import { type Field, type Fields, flagName, type Input } from './fields.ts'
+import { type Invocation, invocation, writeNotices } from './invocation.ts'
 import { withCommandWords } from './remedies.ts'
 import { isPayeeOrAmount, refuseSecondValue } from './repeated-options.ts'
 
@@ -39,23 +39,6 @@ export const actionsOf = new WeakMap<Command, readonly string[]>()
 const shownPath = (path: readonly string[]) => path.map((name, n) => (n === 0 ? shownName(name) : name))
 
 export const LEGACY_HEADING = 'For earlier contracts:'
-
-interface Invocation {
-  path: readonly string[]
-  input: Record<string, unknown>
-  options?: Fields
-  /** The base URL that the manifest came from. */
-  publisher?: string | undefined
-  /** Each writes to stderr what the user must know beside the result, unless it has done so already. */
-  notices?: (() => void)[]
-}
-
-/** The command that is running, as the user gave it. */
-export const invocation = new AsyncLocalStorage<Invocation>()
-
-export function writeNotices(): void {
-  for (const write of invocation.getStore()?.notices ?? []) write()
-}
 
 /** Replaces a manifest's URL by a local copy, so that commands know only files. */
 async function withManifestFile(path: readonly string[], input: Invocation['input'], options: Fields) {
@@ -141,8 +124,6 @@ export function addOptions(command: Command, options: Fields): Command {
   }
   return command
 }
-
-export const flagName = (key: string): string => `--${key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
 
 function toArgument(field: Field): Argument {
   const name = `${field.placeholder}${field.kind === 'list' ? '...' : ''}`

@@ -4,7 +4,7 @@ import { printable } from '@nexus/kit/printable'
 import { indexUseOf } from '@nexus/runtime/events/reader'
 import { nodeFolder } from '@nexus/runtime/node/environment'
 import type { IndexOptions } from '@nexus/runtime/rpc/command-endpoint'
-import { invocation } from './define.ts'
+import { invocation } from './invocation.ts'
 
 /** These commands run unattended, decide from history what is still to pay or to revoke, or vouch for a whole history in a file. */
 const OWN_SCAN_ONLY = [

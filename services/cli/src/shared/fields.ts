@@ -128,3 +128,5 @@ export const oneOf = <const T extends string>(choices: readonly T[]): Parser<T> 
   Object.assign((text: string) => text as T, { choices }) // commander has compared the word with the choices
 
 export const jsonOption = { json: flag('Print the result as one JSON document') }
+
+export const flagName = (key: string): string => `--${key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`

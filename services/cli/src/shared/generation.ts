@@ -7,7 +7,7 @@ import { readJsonFile } from '@nexus/kit/read-file'
 import { findNamedGeneration, type GenerationsReader } from '@nexus/lib/find-generations'
 import { usualVault } from '@nexus/payments/store/place'
 import { z } from 'zod'
-import { invocation } from './define.ts'
+import { invocation } from './invocation.ts'
 
 /** These commands take in all generations by themselves. */
 const OF_WHOLE_NETWORK = ['deploy', 'duties', 'duty', 'list', 'nvm', 'report']

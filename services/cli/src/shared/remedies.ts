@@ -14,7 +14,8 @@ import {
   type TerminalRemedies,
 } from '@nexus/kit/remedies'
 import { PAYMENT_OFFERS } from '../pay/remedies.ts'
-import { flagName, invocation } from './define.ts'
+import { flagName } from './fields.ts'
+import { invocation } from './invocation.ts'
 
 /** Whether the command that is running has this option. */
 const has = (key: string): boolean => Object.hasOwn(invocation.getStore()?.options ?? {}, key)

@@ -1,7 +1,7 @@
 /** The SDK's words for the remedies of payments. */
 import { quoteNames } from '@nexus/kit/refusal'
 import { type Advice, type Offers, type PaymentRemedies, problemAdvice, type Remedy } from '@nexus/kit/remedies'
-import type { Problem } from '@nexus/payments/people/lists/people'
+import type { Problem } from '@nexus/payments/people/lists/problem'
 import { sdkText } from '../remedies.ts'
 
 const pass = (name: string, value: unknown): string => `pass \`${name}: ${JSON.stringify(value)}\``

@@ -9,8 +9,9 @@ import { paysCash, type Template } from '../formats/template.ts'
 import { type Column, columnsOf, wordOf } from '../people/lists/columns.ts'
 import { type Header, listHarmless, type Mapping, toKeptColumns } from '../people/lists/header.ts'
 import { keepMapping, keptMappings } from '../people/lists/mappings.ts'
-import { type ListChoices, type PeopleRead, type Problem, readList, targetColumn } from '../people/lists/people.ts'
+import { type ListChoices, type PeopleRead, readList, targetColumn } from '../people/lists/people.ts'
 import { isRelease, readTable, type Table } from '../people/lists/people-table.ts'
+import type { Problem } from '../people/lists/problem.ts'
 import { type ListQuestion, Question } from '../people/lists/question.ts'
 import {
   carryChanges,

@@ -3,9 +3,11 @@ import { isDeepStrictEqual } from 'node:util'
 import { personKey } from '../../formats/same-person.ts'
 import { scopedId } from '../register/identity.ts'
 import { type Column, wordOf } from './columns.ts'
-import type { ListChoices, Problem } from './people.ts'
-import { clean, isRelease, type Table, type TableRow } from './people-table.ts'
-import { findUnmatched } from './row-changes.ts'
+import { clean, isRelease, type Table, type TableChoices, type TableRow } from './people-table.ts'
+import type { Problem } from './problem.ts'
+import { findUnmatched, type RowChange } from './row-changes.ts'
+
+type Choices = TableChoices & { cooperative?: string | undefined; earlier?: readonly RowChange[] | undefined }
 
 /**
  * Without this check, the cell that the officer had found wrong would be paid. A row passes if the list now has the corrected value,
@@ -15,7 +17,7 @@ import { findUnmatched } from './row-changes.ts'
  */
 export function lostCorrectionFinder(
   table: Table,
-  { earlier = [], corrections = [], cooperative, amount }: ListChoices,
+  { earlier = [], corrections = [], cooperative, amount }: Choices,
   readRow: (row: TableRow) => object,
 ): (row: TableRow) => Omit<Problem, 'row'> | undefined {
   const unmatched = findUnmatched(table, earlier)

@@ -1,6 +1,5 @@
 import { type Destination, readAccount, readPhone } from '@nexus/kit/destination'
 import { Refusal } from '@nexus/kit/refusal'
-import type { Remedy } from '@nexus/kit/remedies'
 import { languageOf, smsLanguages } from '@nexus/kit/sms-languages'
 import { printWarning } from '@nexus/kit/tables/list'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
@@ -25,6 +24,7 @@ import { indexByKey } from './key-index.ts'
 import { lostCorrectionFinder } from './lost-corrections.ts'
 import { findOtherPhones } from './other-phones.ts'
 import { type Cell, readTable, type Table, type TableChoices, type TableRow } from './people-table.ts'
+import type { Problem } from './problem.ts'
 import type { Remark } from './remarks.ts'
 import type { RowChange } from './row-changes.ts'
 import { readSheet, type SheetChoices } from './sheets.ts'
@@ -54,26 +54,6 @@ export interface Person extends Contact {
   verification?: string
   /** In the currency's smallest unit. */
   amount: bigint
-}
-
-/** Why somebody is not paid. It names the row and nothing of the person. */
-export interface Problem {
-  row: number
-  kind:
-    | 'wrong number'
-    | 'duplicate'
-    | 'wrong amount'
-    | 'missing field'
-    | 'changed after approval'
-    | 'lost letters'
-    | 'not approved'
-    | 'left out'
-  problem: string
-  /** The cell to correct, if one can be. */
-  column?: Column
-  remedies?: readonly Remedy[]
-  /** Set if the row says that its person has died or left. */
-  departure?: 'deceased' | 'withdrawn'
 }
 
 export interface PeopleRead {

@@ -7,7 +7,7 @@ import type { EachRecord } from '@nexus/kit/tables/table'
 import { wordSet } from '@nexus/kit/tables/words'
 import { toListField } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
-import type { Problem } from './people.ts'
+import type { Problem } from './problem.ts'
 
 const is121Status = wordSet(
   'new, imported, invited, registered, validated, completed, startedRegistration, selectedForValidation, noLongerEligible, inclusionEnded, duplicate',
