@@ -6,12 +6,11 @@ import { listAccredited } from '@nexus/governance/grievance/accredited'
 import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
 import { countsAbsences } from '@nexus/governance/grievance/register'
 import { deskTerms } from '@nexus/governance/grievance/terms'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import { bad, type Finding, good, warning } from '@nexus/runtime/doctor/finding'
 import type { PublicClient } from 'viem'
 import type { DeployedNetwork } from '../network/network.ts'
 import { testToken } from '../network/test-token.ts'
-import { byRole, WAIT } from './remedy.ts'
+import { awaited, byRole } from './remedy.ts'
 
 const ACCREDIT = 'nexus credential issue ADDRESS… --until DATE --reason TEXT'
 
@@ -138,8 +137,7 @@ export async function checkLimit(network: DeployedNetwork): Promise<Finding> {
   const { current = '0', next } = view.settings.find(({ setting }) => setting === 'compensation-limit') ?? {}
   if (current !== '0') return good('limit', `the commons can award ${text(current)} of compensation in 30 days`)
   const found = 'the compensation limit of the commons is 0'
-  if (next && next.assets !== '0')
-    return bad('limit', `${found}; ${text(next.assets)} is announced`, `${WAIT} ${formatUtcSeconds(next.from)}`)
+  if (next && next.assets !== '0') return awaited('limit', `${found}; ${text(next.assets)} is announced`, next.from)
   const { terms } = await deskTerms(network)
   const command = `nexus commons announce compensation-limit "${text(terms.mostClaimAssets)}" --reason TEXT`
   return bad('limit', found, `${byRole(network, command)}; it is in force two weeks later`)

@@ -9,16 +9,16 @@ import {
   readClosedVersions,
 } from '@nexus/staking/committee/committees'
 import type { DeployedNetwork } from '../network/network.ts'
-import { byRole, WAIT } from './remedy.ts'
+import { awaited, byRole } from './remedy.ts'
 
 const FILES = 'operator-*/operator.json'
 const REPLACE =
   'replace the committee, without those who lost a bond: change "operators" in the network file and run `nexus deploy apply`, or follow docs/how-to/operate.md'
 
-const awaitOrReplace = (successor: CommitteeView | undefined): string =>
+const awaitOrReplace = (check: string, found: string, successor: CommitteeView | undefined): Finding =>
   successor
-    ? `${WAIT} ${formatUtcSeconds(successor.activeFrom)}, when committee ${successor.configVersion} takes over`
-    : REPLACE
+    ? awaited(check, found, successor.activeFrom, `committee ${successor.configVersion} takes over`)
+    : bad(check, found, REPLACE)
 
 export async function checkCommittee(network: DeployedNetwork): Promise<Finding> {
   const [committee, successor] = await currentCommittees(network)
@@ -29,14 +29,14 @@ export async function checkCommittee(network: DeployedNetwork): Promise<Finding>
       `each of at least four runs \`nexus node add relayer\`; then ${byRole(network, `nexus deploy operators ${FILES}`)}`,
     )
   if ((await readClosedVersions(network)).has(committee.configVersion))
-    return bad(
+    return awaitOrReplace(
       'committee',
       `committee ${committee.configVersion} is closed, so no evidence is anchored`,
-      awaitOrReplace(successor),
+      successor,
     )
   const size = `${committee.quorum} of ${committee.members.length} operators`
   if (committee.isInForce) return good('committee', `${size} sign evidence`)
-  return bad('committee', `${size} are announced`, `${WAIT} ${formatUtcSeconds(committee.activeFrom)}`)
+  return awaited('committee', `${size} are announced`, committee.activeFrom)
 }
 
 export async function checkBonds(network: DeployedNetwork): Promise<Finding> {
@@ -54,13 +54,10 @@ export async function checkBonds(network: DeployedNetwork): Promise<Finding> {
   if (missing.length === 0) return good('bonds', `each operator has posted ${amount}`)
   // Only the frozen OperatorBonds takes a bond for an announced committee. A key that lost one may be stolen, and would lose the next.
   const canPostAgain = !hasEvidenceBonds(network.manifest) && missing.every(member => member.bond !== 'slashed')
-  return bad(
-    'bonds',
-    `no bond of ${amount}: ${missing.map(member => `${member.operator} (${member.bond})`).join(', ')}`,
-    canPostAgain
-      ? `each runs \`nexus operator bond ${FILES} --active-from ${formatUtcSeconds(committee.activeFrom)}\`, or replace them with \`nexus operator committee\``
-      : awaitOrReplace(successor),
-  )
+  const found = `no bond of ${amount}: ${missing.map(member => `${member.operator} (${member.bond})`).join(', ')}`
+  if (!canPostAgain) return awaitOrReplace('bonds', found, successor)
+  const remedy = `each runs \`nexus operator bond ${FILES} --active-from ${formatUtcSeconds(committee.activeFrom)}\`, or replace them with \`nexus operator committee\``
+  return bad('bonds', found, remedy)
 }
 
 export async function checkStores({ manifest }: DeployedNetwork): Promise<Finding> {

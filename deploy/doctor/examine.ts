@@ -15,7 +15,6 @@ import {
 } from './complaints.ts'
 import { checkBonds, checkCommittee, checkStores } from './evidence.ts'
 import { checkHandOver } from './hand-over.ts'
-import { WAIT } from './remedy.ts'
 import { checkAttestations, checkGate } from './rounds.ts'
 import { checkWeaknesses } from './weaknesses.ts'
 
@@ -50,8 +49,7 @@ export async function examineBeforeHandOver(network: DeployedNetwork): Promise<F
     credentials: [checkAccredited, 'oracle'],
     limit: [checkLimit, 'oracle'],
   })
-  // what is announced needs only time
-  return findings.filter(({ state, remedy }) => state !== 'good' && !remedy?.startsWith(WAIT))
+  return findings.filter(({ state, endsAt }) => state !== 'good' && endsAt === undefined)
 }
 
 function runChecks(network: DeployedNetwork, chosen: typeof checks): Promise<Finding[]> {

@@ -1,9 +1,13 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { bad, type Finding } from '@nexus/runtime/doctor/finding'
 import type { Hex } from 'viem'
 import type { DeployedNetwork } from '../network/network.ts'
 
-/** Starts the remedy of what only needs time. */
-export const WAIT = 'wait until'
+/** Returns a fault that only needs time. @param event what happens at `endsAt` */
+export const awaited = (check: string, found: string, endsAt: number, event?: string): Finding => ({
+  ...bad(check, found, `wait until ${formatUtcSeconds(endsAt)}${event ? `, when ${event}` : ''}`),
+  endsAt,
+})
 
 /** A command that needs a role. After the hand-over, the institutions decide on its calls. */
 export const byRole = ({ manifest }: DeployedNetwork, command: string): string =>

@@ -14,6 +14,8 @@ export interface Finding {
   found: string
   /** The remedy, in a sentence; with `bad` and `warning` only. */
   remedy?: string
+  /** The time at which the fault ends by itself, in unix seconds. */
+  endsAt?: number
   /** Of a fault that a running node raises as an alarm. */
   cause?: Cause
 }
