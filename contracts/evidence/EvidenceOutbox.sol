@@ -60,15 +60,16 @@ contract EvidenceOutbox is IEvidenceOutbox {
     /// @inheritdoc IEvidenceOutbox
     function send(AepId aepId) external payable {
         Entry memory entry = _nextEntry(aepId);
-        bytes memory body = abi.encode(entry);
-        bytes32 entryHash = keccak256(body);
-        count = entry.number;
-        committee = entry.committee;
-        if (AepId.unwrap(aepId) != 0) sentAs[aepId] = entry.state;
+        sentAs[aepId] = entry.state;
         if (entry.state == AnchorState.Void) _lastRetraction = entry.number;
-        _isSent[entryHash] = true;
-        emit Sent(entry.number, entryHash, body);
-        _dispatch(body);
+        _append(entry);
+    }
+
+    /// @inheritdoc IEvidenceOutbox
+    function handOver(AepId aepId) external payable {
+        Entry memory entry = _nextHandOver();
+        if (!_isOfCommitteeInForce(aepId)) revert Outbox_FormerCommittee(aepId);
+        _append(entry);
     }
 
     /// @inheritdoc IEvidenceOutbox
@@ -86,7 +87,8 @@ contract EvidenceOutbox is IEvidenceOutbox {
 
     /// @inheritdoc IEvidenceOutbox
     function quote(AepId aepId) external view returns (uint256 feeWei) {
-        return _feeOf(_messageOf(abi.encode(_nextEntry(aepId))));
+        Entry memory entry = AepId.unwrap(aepId) == 0 ? _nextHandOver() : _nextEntry(aepId);
+        return _feeOf(_messageOf(abi.encode(entry)));
     }
 
     /// @inheritdoc IEvidenceOutbox
@@ -97,12 +99,9 @@ contract EvidenceOutbox is IEvidenceOutbox {
     /// @dev INV-EV-32
     function _nextEntry(AepId aepId) private view returns (Entry memory entry) {
         entry.number = count + 1;
-        entry.committee = _committeeOf(registry);
-        if (AepId.unwrap(aepId) == 0) {
-            if (entry.committee == committee) revert Outbox_SameCommittee(committee);
-            return entry;
-        }
-
+        entry.committee = committee;
+        bytes32 inForce = _committeeOf(registry);
+        if (inForce != entry.committee && _isOfCommitteeInForce(aepId)) entry.committee = inForce;
         entry.aepId = aepId;
         (entry.feedId, entry.anchor, entry.state) = registry.evidenceOf(aepId);
         if (!_isCarried[entry.feedId]) revert Outbox_OtherFeed(entry.feedId);
@@ -113,6 +112,28 @@ contract EvidenceOutbox is IEvidenceOutbox {
         } else if (sent == AnchorState.Void || entry.state != AnchorState.Void) {
             revert Outbox_AlreadySent(aepId, sent);
         }
+    }
+
+    function _nextHandOver() private view returns (Entry memory entry) {
+        entry.number = count + 1;
+        entry.committee = _committeeOf(registry);
+        if (entry.committee == committee) revert Outbox_SameCommittee(committee);
+    }
+
+    /// @dev INV-EV-36. Only the committee that an entry names can sign the next one, so naming one that never comes
+    /// online would end the mirror. A pack in any state shows that a quorum has signed.
+    function _isOfCommitteeInForce(AepId aepId) private view returns (bool) {
+        return IEvidenceHolds(address(registry)).timeline(aepId).configVersion == registry.currentConfigVersion();
+    }
+
+    function _append(Entry memory entry) private {
+        bytes memory body = abi.encode(entry);
+        bytes32 entryHash = keccak256(body);
+        count = entry.number;
+        committee = entry.committee;
+        _isSent[entryHash] = true;
+        emit Sent(entry.number, entryHash, body);
+        _dispatch(body);
     }
 
     function _dispatch(bytes memory body) private {

@@ -21,11 +21,11 @@ struct Route {
     FeedId[] feeds;
 }
 
-/// @notice What the registry said about one pack, and which committee was in force then. Its bytes are `abi.encode(entry)`.
+/// @notice What the registry said about one pack, and which committee witnesses the next entry. Its bytes are `abi.encode(entry)`.
 /// @dev An entry that only hands over to another committee has zeros after `committee`.
 struct Entry {
     uint64 number; // from 1, without gaps
-    bytes32 committee; // hashed as `Route.firstCommittee`; it witnesses the next entry
+    bytes32 committee; // hashed as `Route.firstCommittee`
     FeedId feedId;
     AepId aepId;
     Anchor anchor;
@@ -62,17 +62,25 @@ interface IEvidenceOutbox {
     error Outbox_AlreadySent(AepId aepId, AnchorState state);
     /// @notice The committee in force is the one that the last entry named, so there is nothing to hand over.
     error Outbox_SameCommittee(bytes32 committee);
+    /// @notice A former committee has anchored the pack, so it does not show that the one in force is online.
+    error Outbox_FormerCommittee(AepId aepId);
     /// @notice The bytes are not those of an entry that this outbox has sent.
     error Outbox_NotSent(bytes32 entryHash);
     /// @notice The call has less ether than the bridge's fee.
     error Outbox_FeeShort(uint256 paidWei, uint256 feeWei);
 
     /// @notice Sends the next entry. A pack can be sent once while it is final or upheld, and once more if it then becomes
-    /// void. Anyone can call. The caller pays the bridge's fee, and gets back any ether above it.
-    /// @param aepId the ID of the evidence pack, or 0 to only hand over to the committee in force
-    /// @custom:reverts Evidence_UnknownAep, Outbox_OtherFeed, Outbox_NotFinal, Outbox_AlreadySent, Outbox_SameCommittee,
-    /// Outbox_FeeShort
+    /// void. If the committee in force has anchored the pack, the entry also hands over to it. Anyone can call. The
+    /// caller pays the bridge's fee, and gets back any ether above it.
+    /// @param aepId the ID of the evidence pack
+    /// @custom:reverts Evidence_UnknownAep, Outbox_OtherFeed, Outbox_NotFinal, Outbox_AlreadySent, Outbox_FeeShort
     function send(AepId aepId) external payable;
+
+    /// @notice Sends an entry that only hands over to the committee in force, once that has shown that it is online.
+    /// Anyone can call. The caller pays the bridge's fee, and gets back any ether above it.
+    /// @param aepId a pack that the committee in force has anchored, of any feed and in any state. It is not sent.
+    /// @custom:reverts Outbox_SameCommittee, Evidence_UnknownAep, Outbox_FormerCommittee, Outbox_FeeShort
+    function handOver(AepId aepId) external payable;
 
     /// @notice Gives an entry to the bridge again, for when its message cannot be delivered. It makes no new entry, so the
     /// operators' signatures still count. Like every message, it announces the last retraction, which stops the mirror's
@@ -82,7 +90,7 @@ interface IEvidenceOutbox {
     function resend(bytes calldata body) external payable;
 
     /// @notice Returns the bridge's fee in wei for `send` now. It reverts as `send` does if nothing is due.
-    /// @param aepId the ID of the evidence pack, or 0 for a hand-over
+    /// @param aepId the ID of the evidence pack, or 0 for the fee of `handOver`, whose pack is not checked here
     /// @custom:reverts Evidence_UnknownAep, Outbox_OtherFeed, Outbox_NotFinal, Outbox_AlreadySent, Outbox_SameCommittee
     function quote(AepId aepId) external view returns (uint256 feeWei);
 

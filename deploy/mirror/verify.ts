@@ -3,6 +3,7 @@ import { evidenceOutboxAbi } from '@nexus/chain/abi/EvidenceOutbox'
 import { feedAggregatorAbi } from '@nexus/chain/abi/FeedAggregator'
 import type { NamedMirror } from '@nexus/chain/mirrors'
 import { locateGateway } from '@nexus/cover/onchain/gateway'
+import { findOutboxCode } from '@nexus/evidence/mirror/outbox-code'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, isAddressEqual, stringify } from 'viem'
 import { codeBook } from '../network/code.ts'
@@ -48,21 +49,17 @@ export async function verifyMirror(
   return { name, contracts, problems: [...(await checkPair(network, record)), ...(await checkReaders(second, record))] }
 }
 
-/** Both addresses follow from the route. So they prove what the constructors were given, which no getter can. */
+/** The outbox's address follows from the route, and so proves what its constructor was given. That computes the mirror's address. */
 async function checkPair(network: DeployedNetwork, record: NamedMirror): Promise<string[]> {
   const { hash } = await readCommittee(network, record.firstCommittee)
   const feedIds = Object.values(record.feeds).map(({ feedId }) => feedId)
   const route = createRoute(network.manifest, record, hash, feedIds)
-  const { outbox, mirror } = locatePair(route)
-  if (isAddressEqual(outbox.address, record.outbox))
-    return isAddressEqual(mirror.address, record.mirror)
-      ? []
-      : [`its outbox sends to ${mirror.address}, and not to ${record.mirror}`]
-  const stated = await network.client.readContract({
-    address: record.outbox,
-    abi: evidenceOutboxAbi,
-    functionName: 'route',
-  })
+  const outbox = { address: record.outbox, abi: evidenceOutboxAbi } as const
+  if (findOutboxCode(record.outbox, route)) {
+    const mirror = await network.client.readContract({ ...outbox, functionName: 'mirror' })
+    return isAddressEqual(mirror, record.mirror) ? [] : [`its outbox sends to ${mirror}, and not to ${record.mirror}`]
+  }
+  const stated = await network.client.readContract({ ...outbox, functionName: 'route' })
   const texts: Record<keyof Route, string> = {
     home: 'its outbox has another mailbox or domain at home than the manifest',
     destination: 'its outbox sends to another chain, mailbox or domain than the manifest has',
@@ -77,7 +74,7 @@ async function checkPair(network: DeployedNetwork, record: NamedMirror): Promise
   )
   return differing.length > 0
     ? differing.map(field => texts[field])
-    : [`its outbox was not created from its route, which leads to ${outbox.address}`]
+    : [`its outbox was not created from its route, which leads to ${locatePair(route).outbox.address}`]
 }
 
 async function checkReaders(second: Client, { mirror, gateway, feeds }: NamedMirror): Promise<string[]> {

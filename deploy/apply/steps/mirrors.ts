@@ -71,7 +71,7 @@ export const planMirrors: Step = async world => {
   for (const [mirror, all] of Map.groupBy(witnesses, one => one.mirror))
     items.push(
       wait(
-        `the node keeps ${all.map(({ name }) => name).join(', ')} until the mirror ${mirror} has accepted the hand-over to the new committee. Apply again then`,
+        `the node keeps ${all.map(({ name }) => name).join(', ')} until the mirror ${mirror} has accepted the hand-over to the new committee, which follows its first pack. Apply again then`,
       ),
     )
   return items

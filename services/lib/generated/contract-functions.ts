@@ -27,7 +27,7 @@ export interface ContractFunctions {
   EvidenceGuard: never
   EvidenceHearings: 'advance' | 'execute' | 'explain' | 'extendDispute' | 'open' | 'openUndisputed' | 'overrule' | 'overruleAll' | 'rule' | 'setAuthority' | 'voidDisputed'
   EvidenceMirror: 'accept' | 'handle'
-  EvidenceOutbox: 'resend' | 'send'
+  EvidenceOutbox: 'handOver' | 'resend' | 'send'
   EvidenceRegistry: 'anchor' | 'announceConfiguration' | 'capFeed' | 'discredit' | 'dispute' | 'disputeBriefly' | 'extendDispute' | 'extendPause' | 'holdCommittee' | 'holdDispute' | 'liftHold' | 'markFalse' | 'pause' | 'rule' | 'setAuthority' | 'setClosed' | 'voidAndHold' | 'voidDisputed' | 'voidMisstated'
   Facilities: 'collect' | 'deposit' | 'endSales' | 'extendPause' | 'nameNext' | 'open' | 'pause' | 'registerPool' | 'roll' | 'setAuthority' | 'setOrder'
   FeedAggregator: 'record' | 'register'

@@ -117,13 +117,15 @@ export async function mirrorWorld(n = 4) {
     return aepId
   }
 
-  async function send(aepId: string, through = outbox) {
-    const receipt = await (await through.send(aepId, { value: FEE })).wait()
+  async function send(aepId: string, through = outbox, name: 'send' | 'handOver' = 'send') {
+    const receipt = await (await through[name](aepId, { value: FEE })).wait()
     const [sent, dispatch] = receipt?.logs ?? []
     const body: string = sent && outbox.interface.parseLog(sent)?.args['entry']
     const message: string = dispatch && home.interface.parseLog(dispatch)?.args['message']
     return { body, message, gasUsed: receipt?.gasUsed ?? 0n }
   }
+
+  const handOver = (aepId: string) => send(aepId, outbox, 'handOver')
 
   /** Delivers what the bridge says, true or not. */
   function bridge(body: string, { origin = HOME, sender = outbox.target, recipient = mirror.target } = {}) {
@@ -172,6 +174,6 @@ export async function mirrorWorld(n = 4) {
   const findFalse = (aepId: string) => registry.voidAndHold(aepId, ZeroAddress, hash('finding'))
 
   const contracts = { home, away, outbox, mirror, feed, homeFeed, gateway, consumer }
-  const steps = { measure, finalize, send, bridge, witness, accept, copy, succeed, findFalse }
+  const steps = { measure, finalize, send, handOver, bridge, witness, accept, copy, succeed, findFalse }
   return { ...base, route, ...contracts, ...steps }
 }

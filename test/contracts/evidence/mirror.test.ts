@@ -108,7 +108,8 @@ describe('EvidenceOutbox (INV-EV-32)', () => {
     await registry.connect(adjudicator).rule(aepId, false, ZeroHash)
     await refusesBoth(aepId, 'Outbox_NotFinal', aepId, State.void)
     await refusesBoth(await finalize(0, 1n, { feedId: hash('unlisted') }), 'Outbox_OtherFeed', hash('unlisted'))
-    await refusesBoth(HAND_OVER, 'Outbox_SameCommittee', await outbox.committee())
+    for (const call of [() => outbox.quote(HAND_OVER), () => outbox.handOver(aepId, { value: FEE })])
+      await refuses(call(), outbox, 'Outbox_SameCommittee', await outbox.committee())
   })
 
   it('sends a pack once and its retraction once, so that nobody can flood the mirror', async () => {
@@ -358,15 +359,35 @@ describe('A retraction on an EvidenceMirror (INV-EV-35)', () => {
   })
 })
 
-describe('The committee of an EvidenceMirror', () => {
+describe('The lag of an EvidenceMirror', () => {
+  it('lets a resent entry uncover a later one that is void, until the retraction is sent', async () => {
+    const { outbox, mirror, feed, away, body, finalize, send, bridge, accept, findFalse } = await sent()
+    const wrong = await finalize(1, 9_999n)
+    const later = await send(wrong)
+    await away.process('0x', later.message)
+    await findFalse(wrong)
+    await refuses(outbox.resend(later.body, { value: FEE }), outbox, 'Outbox_NotFinal', wrong, State.void)
+    await outbox.resend(body, { value: FEE })
+    await bridge(body)
+    for (const entry of [body, later.body]) await accept(entry)
+    expect(await feed.latestAnswer()).to.equal(9_999n)
+    await away.process('0x', (await send(wrong)).message)
+    await refuses(feed.latestAnswer(), mirror, 'Mirror_RetractionPending', 3, 2)
+  })
+})
+
+describe('The committee of an EvidenceMirror (INV-EV-36)', () => {
   const [second, third] = [operatorsOf(7, 'second'), operatorsOf(4, 'third')]
 
   it('hands over only by the signatures of the outgoing one, which then count no more', async () => {
-    const { mirror, outbox, operators, succeed, finalize, send, bridge, accept } = await load()
+    const { mirror, outbox, operators, succeed, measure, finalize, send, handOver, bridge, accept } = await load()
     await succeed(second)
+    const open = await measure(0, 1n, { feedId: hash('unlisted') }, second)
+    expect(await outbox.quote(HAND_OVER)).to.equal(FEE)
     const [old, next] = [committeeOf(operators), committeeOf(second)]
-    const { body } = await send(HAND_OVER)
-    await refuses(send(HAND_OVER), outbox, 'Outbox_SameCommittee', next)
+    const { body } = await handOver(open)
+    expect(await outbox.sentAs(open)).to.equal(State.none)
+    await refuses(handOver(open), outbox, 'Outbox_SameCommittee', next)
     await outbox.resend(body, { value: FEE })
     await bridge(body)
     await refuses(accept(body, second), mirror, 'Mirror_OtherCommittee', next, old)
@@ -379,6 +400,34 @@ describe('The committee of an EvidenceMirror', () => {
     await accept(later.body, second)
   })
 
+  it('survives one that never comes online, whatever a stranger sends meanwhile', async () => {
+    const { mirror, outbox, registry, feed, operators, succeed, finalize, send, handOver, copy, findFalse } =
+      await load()
+    const [sound, wrong] = [await finalize(0, 15n), await finalize(1, 99n)]
+    await succeed(second)
+    for (const call of [send, handOver]) await refuses(call(HAND_OVER), registry, 'Evidence_UnknownAep', HAND_OVER)
+    await refuses(handOver(sound), outbox, 'Outbox_FormerCommittee', sound)
+    await copy(sound)
+    await copy(wrong)
+    await findFalse(wrong)
+    await copy(wrong)
+    expect(await mirror.committee()).to.equal(committeeOf(operators))
+
+    await succeed(third)
+    await copy(await finalize(2, 55n, {}, third))
+    expect([await feed.latestAnswer(), await mirror.committee()]).to.deep.equal([55n, committeeOf(third)])
+    await copy(await finalize(3, 56n, {}, third), third)
+  })
+
+  it('takes no pack of an earlier term of the same operators for a sign of life', async () => {
+    const { outbox, operators, succeed, finalize, handOver, copy } = await load()
+    const early = await finalize(0, 15n)
+    await succeed(second)
+    await copy(await finalize(1, 16n, {}, second))
+    await succeed(operators)
+    await refuses(handOver(early), outbox, 'Outbox_FormerCommittee', early)
+  })
+
   it('skips one that came and went between two entries', async () => {
     const { mirror, operators, succeed, finalize, send, bridge, accept, copy } = await load()
     await succeed(second)
@@ -389,8 +438,8 @@ describe('The committee of an EvidenceMirror', () => {
     for (const by of [second, third])
       await refuses(accept(body, by), mirror, 'Mirror_OtherCommittee', committeeOf(by), committeeOf(operators))
     await accept(body)
-    await copy(await finalize(1, 16n, {}, third), third)
-    expect((await mirror.latestOf(FEED))[0].value).to.equal(16)
+    await copy(await finalize(1, 16n, {}, third))
+    expect([(await mirror.latestOf(FEED))[0].value, await mirror.committee()]).to.deep.equal([16n, committeeOf(third)])
   })
 })
 
@@ -402,7 +451,9 @@ describe('FeedAggregator and EvidenceGateway on a mirror', () => {
       const by = isHandedOver ? operatorsOf(4, 'successor') : world.operators
       if (isHandedOver) {
         await succeed(by)
-        await copy(HAND_OVER)
+        const { body } = await world.handOver(await world.measure(0, 1n, { feedId: OTHER_FEED }, by))
+        await world.bridge(body)
+        await world.accept(body)
       }
       async function publish(value: bigint) {
         const aepId = await finalize(0, value, {}, by)

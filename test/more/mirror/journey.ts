@@ -299,13 +299,14 @@ export function describeJourney(title: string, bridge: Bridge): void {
       const { left } = await folder.apply()
       expect(left.waits.join()).to.include(`the node keeps ${liars.toSorted().join(', ')} until the mirror harbour`)
       expect(listRelayers()).to.have.length(7)
+      expect(await readOutbox('committee'), 'the new committee has anchored nothing').to.equal(first)
 
-      await waitFor('the hand-over', async () => (await readMirror('committee')) !== first)
-      await folder.apply()
-      expect(listRelayers()).to.have.members([...staying, ...joining].map(({ name }) => name))
       world.rows.push({ day: '2027-01-10', parcels: 139 })
       await passWithServices('2027-01-11T06:00:00Z')
       await waitForParcels(139)
+      expect(await readMirror('committee')).to.not.equal(first)
+      await folder.apply()
+      expect(listRelayers()).to.have.members([...staying, ...joining].map(({ name }) => name))
     })
 
     it('has a doctor that notices another first committee, another pairing and other code', async () => {

@@ -41,7 +41,7 @@ export interface Committee {
   quorum: number
 }
 
-/** `send` takes this in place of a pack's ID to only hand over. */
+/** An entry that only hands over has this in place of a pack's ID. `quote` takes it too. */
 export const HAND_OVER = zeroHash
 
 const entryParameters = parseAbiParameters([

@@ -13,10 +13,10 @@ import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Hex } from '@nexus/kit/canonical'
-import { ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import type { BatchReader } from '@nexus/runtime/rpc/batch-reader'
 import { type Abi, parseAbi, toFunctionSelector, zeroHash } from 'viem'
 import type { Route } from '../mirror/outbox.ts'
+import { findOutboxCode } from '../mirror/outbox-code.ts'
 import type { Contracts } from './adopted.ts'
 
 function findSelector(abi: Abi, name: string): Hex {
@@ -82,7 +82,7 @@ export function createAuthority(reader: BatchReader, registry: Hex, accessManage
   async function isOutbox(address: Hex): Promise<boolean> {
     const route = await reader.ask<Route>({ address, abi: evidenceOutboxAbi, functionName: 'route' })
     if (!route.ok || lower(route.result.registry) !== registry) return false
-    return lower(placed(ownArtifact('EvidenceOutbox'), [route.result]).address) === address
+    return findOutboxCode(address, route.result) !== undefined
   }
 
   async function isGrievanceSuite({ rail, ...parts }: Record<string, Hex>): Promise<boolean> {

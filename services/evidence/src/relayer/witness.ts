@@ -45,7 +45,7 @@ export const isNeeded = ({ owed, signsNext, isEnded }: WitnessStatus): boolean =
 /** Says what a mirror still needs of an operator that the committee in force does not name. */
 export function describeNeed({ outbox, chainId, owed, signsNext }: WitnessStatus): string {
   const what = signsNext
-    ? 'has not handed over to the next committee'
+    ? 'has not handed over to the next committee, which must first anchor a pack'
     : `has sent ${owed} ${owed === 1 ? 'entry' : 'entries'} for which this operator's signature is not public yet`
   return `the outbox ${outbox} of the mirror on chain ${chainId} ${what}`
 }

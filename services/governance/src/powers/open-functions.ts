@@ -68,8 +68,8 @@ const evidence: readonly OpenUse[] = [
   {
     name: 'Send an entry to a mirror',
     worst:
-      "Send old packs, which cost the keeper gas and delay later entries. Send a hand-over, after which the mirror waits for that committee's signatures",
-    withCaller: { EvidenceOutbox: 'resend send' },
+      "Send old packs, which cost the keeper gas and delay later entries. Hand over to a committee that has anchored a pack, after which the mirror waits for its signatures",
+    withCaller: { EvidenceOutbox: 'handOver resend send' },
   },
 ]
 

@@ -170,7 +170,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'hand-over-pending': {
       when: 'The operator has left the committee, but a mirror still needs its signature on the hand-over or on earlier entries.',
       remedy:
-        "Keep the relayer running until this alarm ends. Then keep its key, and its public store online, until the mirror has accepted the hand-over: `nexus operator status` says how to see that. If it lasts for hours, ask the network's admin whether a keeper runs. The alarm also ends when the published manifest ends the mirror. If the relayer follows no manifest, take an ended mirror out of `chain.outboxes`.",
+        "Keep the relayer running until this alarm ends. Then keep its key, and its public store online, until the mirror has accepted the hand-over: `nexus operator status` says how to see that. The hand-over waits for the new committee's first pack. If the alarm lasts for hours after that, ask the network's admin whether a keeper runs. The alarm also ends when the published manifest ends the mirror. If the relayer follows no manifest, take an ended mirror out of `chain.outboxes`.",
       level: 'warn',
     },
     'entries-not-witnessed': {
@@ -345,7 +345,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
         "Check that the bridge's fee is fair, and raise the setting that the message names. Anyone can also call the outbox's `send` and pay the fee.",
     },
     'mirror-not-sent': {
-      when: "For an hour, the keeper could not send an entry that is due to a mirror's outbox.",
+      when: "For an hour, the keeper could not send an entry that is due to a mirror's outbox. Or, for a day, evidence has waited for a new committee's first pack, as it does in a mirror of release 0.5.0.",
       remedy:
         "Mend what the message names, such as the account's balance. Anyone can also call the outbox's `send` and pay the fee.",
     },

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { SINGLETON_FACTORY } from '@nexus/chain/singleton-factory'
+import { codeBook } from '@nexus/deploy/network/code'
 import { createAuthority } from '@nexus/evidence/network/authority'
 import { followOnce } from '@nexus/evidence/network/run'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
@@ -21,14 +22,17 @@ import { chainSchema } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import type { Wallet } from 'ethers'
 import { network } from 'hardhat'
+import firstOutbox from '../../../../services/evidence/src/mirror/first-outbox.json' with { type: 'json' }
 import {
   AWAY,
   alter,
+  committeeOf,
   FEE,
   FEED,
   HOME,
   MAX_AGE,
   mirrorWorld,
+  OTHER_FEED,
   readEntry,
 } from '../../../contracts/evidence/mirror-world.ts'
 import { CHALLENGE, DAY, ethers, HOUR, networkHelpers, operatorsOf, State } from '../../../contracts/evidence/world.ts'
@@ -43,8 +47,8 @@ const lower = (text: unknown) => `${text}`.toLowerCase() as Hex
 const soon = (what: string, ask: () => Promise<unknown> | unknown) =>
   eventually(what, async () => (await ask()) || undefined, 60_000)
 
-/** An outbox at home, and its mirror on a chain of its own. */
-async function twoChains() {
+/** An outbox at home, and its mirror on a chain of its own. @param outboxCode by default, today's creation code */
+async function twoChains(outboxCode?: string) {
   const w = await mirrorWorld()
   // Earlier tests have moved the clock at home, and evidence has its age by the second chain's.
   const now = await time.latest()
@@ -53,7 +57,8 @@ async function twoChains() {
   const mailbox = await second.ethers.deployContract('TestMailbox', [AWAY, FEE])
   const route = { ...w.route, destination: { chainId: SECOND, domain: AWAY, mailbox: mailbox.target } }
   async function place(on: typeof ethers, name: string, ...args: unknown[]) {
-    const { data } = await (await on.getContractFactory(name)).getDeployTransaction(...args)
+    const { interface: abi, bytecode } = await on.getContractFactory(name)
+    const data = ethers.concat([(name === 'EvidenceOutbox' && outboxCode) || bytecode, abi.encodeDeploy(args)])
     const [payer] = await on.getSigners()
     await payer?.sendTransaction({ to: SINGLETON_FACTORY, data: ethers.concat([ethers.ZeroHash, data]) })
     return ethers.getCreate2Address(SINGLETON_FACTORY, ethers.ZeroHash, ethers.keccak256(data))
@@ -320,6 +325,36 @@ describe('the services of a mirror', () => {
     await noAlarm('no-ether')
   })
 
+  it('keeps an outbox of release 0.5.0 from a committee that never comes online, and still serves it', async () => {
+    const w = await twoChains(firstOutbox.bytecode)
+    const successors = operatorsOf(4, 'successor')
+    const code = (await ethers.provider.getCode(w.outbox.target)) as Hex
+    expect(codeBook()(code)).to.include({ artifact: 'EvidenceOutbox', release: 'ninth' })
+    const aepId = await w.finalize(0, 15n)
+    await w.succeed(operatorsOf(4, 'absent'))
+    await start(w)
+    await keeper.settled()
+    await time.increase(DAY + HOUR)
+    await alarmWith('mirror-not-sent', new RegExp(`^evidence ${aepId} waits .* until committee 2 has anchored a pack`))
+    expect(await w.outbox.count()).to.equal(0n)
+
+    await w.succeed(successors)
+    await w.measure(0, 1n, { feedId: OTHER_FEED }, successors)
+    await w.sent(1)
+    await time.increase(HOUR)
+    await w.sent(2)
+    await publish(w, 1, w.operators)
+    await publish(w, 2, successors)
+    await w.carry()
+    await w.accepted(2)
+    expect([await w.feed.latestAnswer(), await w.mirror.committee()]).to.deep.equal([15n, committeeOf(successors)])
+
+    const reading = connectChain(chainSchema.parse({ chainId: 31_337, rpcUrls: [keeper.endpoint().url] }))
+    const reader = createBatchReader(reading, await headOf(reading))
+    const authority = createAuthority(reader, lower(w.registry.target), lower(w.authority.target))
+    expect(await authority.authorises('outboxes', [lower(w.outbox.target)]), 'a follower adopts it').to.equal(true)
+  })
+
   it('has an outgoing operator sign the hand-over once it is final, and tells it when it may stop', async () => {
     const w = await twoChains()
     const [leaver, ...staying] = w.operators as [Wallet, ...Wallet[]]
@@ -367,6 +402,7 @@ describe('the services of a mirror', () => {
     await publishManifest({})
     await alarmWith('hand-over-pending', /When this alarm ends, keep the key and the public store/)
 
+    await w.measure(0, 1n, { feedId: OTHER_FEED }, successors)
     await start(w, {}, { stores: [relayer.url] })
     await w.sent(1)
     await alarmWith('hand-over-pending', /has sent 1 entry for which this operator's signature is not public/)

@@ -6,13 +6,14 @@ import { describeEntry, HAND_OVER } from '@nexus/evidence/mirror/entry'
 import { max } from '@nexus/kit/bigint'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import { HOUR } from '@nexus/kit/time'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { formatNative } from '@nexus/runtime/chain/profiles'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { parseEther } from 'viem'
 import { watchNewAnchors } from '../feeds/new-anchors.ts'
 import { EVERY_ANCHOR } from '../feeds/windows.ts'
 import type { MirrorSettings } from '../mirror-settings.ts'
+import { openHandOver, type Sending } from '../mirrors/hand-over.ts'
 import {
   acceptedOf,
   countWindows,
@@ -57,6 +58,8 @@ interface Message {
   aepId: Hex
   state: AnchorState
   feeWei: bigint
+  /** Left out, it is `send` with `aepId`. */
+  sending?: Sending
 }
 
 type Planner = (view: View) => Promise<Plan>
@@ -119,6 +122,7 @@ function openMirror(
 ): { planPacks: Planner; planUrgent: Planner } {
   const contract = { address: outbox, abi: evidenceOutboxAbi }
   const registry = { address, abi: evidenceRegistryAbi }
+  const handOver = openHandOver(store, address, outbox)
   const perDayWei = parseEther(maxFeesPerDay)
   const maxFeeWei = maxFee === undefined ? max(perDayWei, DEFAULT_MAX_FEE_WEI) : parseEther(maxFee)
   const amount = (wei: bigint) => formatNative(wei, chainId)
@@ -149,15 +153,16 @@ function openMirror(
   ): Required<Pick<Plan, 'steps' | 'overdue'>> {
     const isAffordable = ({ feeWei }: Message) => budget !== undefined || feeWei <= maxFeeWei
     const steps = messages.filter(isAffordable).map((message): KeeperCall => {
-      const { aepId, state, feeWei } = message
+      const { aepId, state, feeWei, sending = ['send', aepId] } = message
+      const [functionName, argument] = sending
       // With another fee it is another call, so a transaction's value never changes.
       const key = `send:${outbox}:${aepId}:${state}:${feeWei}`
       noteBridgeFee(store, { key, outbox, aepId, wei: feeWei, at: view.head.timestamp })
       return {
         key,
-        call: { ...contract, functionName: 'send', args: [aepId] },
+        call: { ...contract, functionName, args: [argument] },
         what: `send ${describeEntry(message)} to the mirror ${name}`,
-        command: `cast send ${outbox} 'send(bytes32)' ${aepId} --value ${feeWei}`,
+        command: `cast send ${outbox} '${functionName}(bytes32)' ${argument} --value ${feeWei}`,
         budget,
       }
     })
@@ -237,6 +242,11 @@ function openMirror(
       if (isSent || state === 'void') at.set(aepId, Number.POSITIVE_INFINITY)
       else if (!isFinal(state)) at.set(aepId, finalAt > now ? Math.min(finalAt, now + HOUR) : now + HOUR) // a ruling can move `finalAt`
     const due = packs.filter(({ state, isSent }) => isFinal(state) && !isSent)
+    const unproven = due.length > 0 ? await handOver.findUnproven(view) : undefined
+    if (unproven !== undefined) {
+      const message = `evidence ${due[0]?.aepId} waits for the mirror ${name} until committee ${unproven} has anchored a pack: this outbox hands over with every entry, and a committee that never comes online would end the mirror`
+      return { overdue: [{ code: 'mirror-not-sent', message, afterSeconds: DAY }], lookAt: now + HOUR }
+    }
     const room = Math.min(MAX_STEPS, MAX_UNACCEPTED - (Number(count) - acceptedOf(store, outbox)))
     const quoted = await quote(view, due.slice(0, Math.max(0, room)))
 
@@ -290,12 +300,10 @@ function openMirror(
       if (state === 'void' && !isFinal(sentAs)) done.add(aepId)
       return state === 'void' && isFinal(sentAs)
     }) as Hex[] // the events have recorded IDs
-    // Every entry names the committee in force, so a retraction hands over too.
-    const messages = found.map(aepId => ({ aepId, state: 'void' as const }))
-    const due = await quote(
-      view,
-      messages.length > 0 ? messages.slice(0, MAX_STEPS) : [{ aepId: HAND_OVER, state: 'none' }],
-    )
+    // A retraction can hand over too. It waits for no committee: a false value that is read does more harm than a mirror that ends.
+    const retractions = found.slice(0, MAX_STEPS).map(aepId => ({ aepId, state: 'void' as const }))
+    const sending = retractions.length > 0 ? undefined : await handOver.findDue(view)
+    const due = await quote(view, sending ? [{ aepId: HAND_OVER, state: 'none', sending }] : retractions)
     return { ...toPlan(view, URGENT, due), lookAt: EVERY_PASS }
   }
 
