@@ -27,6 +27,7 @@ const READS: Record<string, string[]> = {
   'test/project/docs.test.ts': ['**/*'],
   'test/project/natspec.test.ts': ['contracts/**/*'],
   'test/project/site.test.ts': ['**/*'],
+  'test/promise/abis.ts': ['services/chain/generated/artifacts/*'],
   'test/releases/current.ts': ['{deploy,services}/**/!(*.md)', 'test/releases/current/*'],
   'test/releases/surface/kinds.ts': ['{dapp,deploy,services}/**/!(*.md)'],
   'test/services/cli/manual-commands.test.ts': ['**/*.md'],

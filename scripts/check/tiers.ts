@@ -19,10 +19,10 @@ export const CI_SECONDS = 60
 const QUICK_SECONDS = 6
 
 /** Whole runs of the product. They never run in `npm test`. */
-export const journeys = findTests('{deep,e2e,more,package,proofs}/**/*')
+export const journeys = findTests('{deep,e2e,more,package,promise,proofs}/**/*')
 
 /** The CI runs these whatever they cost. */
-const longInCi = findTests('e2e/{main-job,storm-pool,tour}', 'more/starters-installed', 'package/install')
+const longInCi = findTests('e2e/{main-job,storm-pool,tour}', 'more/starters-installed', 'package/install', 'promise/*')
 
 /** `npm test` runs these whatever they cost. */
 const longInQuick = findTests(
