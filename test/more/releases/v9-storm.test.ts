@@ -35,4 +35,14 @@ describe("the ninth release's storm group, after the season's first storm", func
     await network().run('clock 2027-10-10 --wait')
     expect(await readMillions()).to.deep.equal({ Anguilla: 9, Dominica: 9, Grenada: 0 })
   })
+
+  it('pays the rest after the season, as anybody can derive from the evidence of both releases (deep)', async () => {
+    await network().run('clock 2027-12-10 --wait')
+    // A storm pays 10 million, and a member gets at most 15 a year. Together they stay within the shared 27.
+    // Each is paid in at most three parts, and rounding takes less than one base unit from each.
+    const paid = await readMillions()
+    for (const [name, due] of Object.entries({ Anguilla: 10, Dominica: 15, Grenada: 0 }))
+      expect(paid[name], name).to.be.within(due - 2.5e-12, due)
+    expect(await network().run('reconstruct pool.json')).to.include({ ok: true })
+  })
 })
