@@ -154,6 +154,20 @@ describe("the checks of a sale on the household's page", () => {
     await pay()
     await page.getByText('1 cover is bought').waitFor()
     expect(await market.insured(member, coverId)).to.equal(80n * USD)
+
+    const other = getAddress(`0x${'cd'.repeat(20)}`)
+    const replaced = Buffer.from(`account,sum insured\n${other},80\n`)
+    await page.locator('input[type=file]').setInputFiles({ name: 'new.csv', mimeType: 'text/csv', buffer: replaced })
+    await page.getByText('Accounts that you insured and this table lacks').waitFor()
+    await pay()
+    await page.getByText('put the former one into the column').waitFor()
+    await page.getByLabel('The new accounts belong to other people').check()
+    await pay()
+    await page.getByLabel('Go on, although the cover may never pay').check()
+    expect(await market.insured(other, coverId)).to.equal(0n)
+    await pay()
+    await page.getByText('1 cover is bought').waitFor()
+    expect(await market.insured(other, coverId)).to.equal(80n * USD)
   })
 
   it('let her buy a sound cover by mobile money', async () => {

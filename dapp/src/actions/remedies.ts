@@ -12,6 +12,7 @@ interface Form {
 
 /** Each offer returns the reason together with the page's way out. */
 const offers = (reason: Message, { action, onRisk }: Form): Offers<ChainRemedies, Message> => ({
+  earlierAccounts: null, // only the studio takes a table of members, and it has its own words
   acceptRisk: field => {
     const box = onRisk && action.fields[field]?.label
     if (!box) return null

@@ -3,6 +3,7 @@ import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer
 import { ONLY_PHONES } from '@nexus/cover/onchain/pools/phone-members'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import { sum } from '@nexus/kit/bigint'
+import type { NexusError } from '@nexus/kit/errors'
 import type { ListAnswers } from '@nexus/kit/tables/answers'
 import type { OfferSummary } from '@nexus/lib/directory/types'
 import { Suspense, useState } from 'react'
@@ -22,6 +23,7 @@ import { asksAboutList, ListProblem, loadAnswers, saveAnswers } from '../ui/list
 import { ListWarnings } from '../ui/list-warnings.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
+import { RiskBox } from '../ui/risk-box.tsx'
 import { Stats } from '../ui/stats.tsx'
 import { Table } from '../ui/table.tsx'
 import { Who } from '../ui/who.tsx'
@@ -242,14 +244,22 @@ function Purchase({ offer, order, changed }: { offer: OfferDescription; order: O
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   const premium = sum(order.sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
   const { overrides, offerBox, boxes } = useOverrides()
+  // Undefined until a refusal shows the box.
+  const [allowNewAccounts, setAllowNewAccounts] = useState<boolean>()
+  function explain({ code, details }: NexusError): string | undefined {
+    offerBox(details)
+    if (code !== 'replaced-accounts') return undefined
+    setAllowNewAccounts(false)
+    return say('members.replaced')
+  }
   return (
     <Sending
       name={`studio members ${coverId} ${order.id}`}
       only="wallets"
       plan={account =>
         planExplained(
-          () => compute('prepareOrder', config, order, { account, coverId, ...overrides }),
-          ({ details }) => void offerBox(details),
+          () => compute('prepareOrder', config, order, { account, coverId, allowNewAccounts, ...overrides }),
+          explain,
         )
       }
       changed={changed}
@@ -275,6 +285,9 @@ function Purchase({ offer, order, changed }: { offer: OfferDescription; order: O
       <BackingNote pool={pool} offers={[offer]} />
       {isPlan(offer) && pool.maxBondPercent === null && <p role="note">{say('plan.trial')}</p>}
       {boxes}
+      {allowNewAccounts !== undefined && (
+        <RiskBox label={say('members.other-people')} isTicked={allowNewAccounts} changed={setAllowNewAccounts} />
+      )}
       {'members' in order && (
         <details onToggle={({ currentTarget }) => setListed(currentTarget.open)}>
           <summary>{say('members.show')}</summary>

@@ -185,7 +185,9 @@ async function planStage(
   async function run(clerk: Clerk): Promise<void> {
     const buyer = { ...clerk, network: { ...clerk.network, manifest } }
     const overrides = { allowUnmeasured: clerk.allowUnmeasured }
-    const { calls, findings } = await planGroupPurchase(buyer, { coverId, members, overrides }).catch(refuseUnmeasured)
+    // The members have voted on exactly this table.
+    const purchase = { coverId, members, overrides, allowNewAccounts: true }
+    const { calls, findings } = await planGroupPurchase(buyer, purchase).catch(refuseUnmeasured)
     for (const { message } of findings) clerk.say(`Warning: ${name}: ${message}`)
     await send(buyer, calls)
   }

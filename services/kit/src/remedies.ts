@@ -132,6 +132,8 @@ export interface ChainRemedies {
   layer: 'junior' | 'senior'
   /** Add money to the operators' budget with this ID. */
   fundBudget: string
+  /** Name the accounts that members had before. */
+  earlierAccounts: true
 }
 
 /** The remedies of reading any list of people. */

@@ -288,12 +288,44 @@ export type NexusActions = {
       /** Cover that the members share */
       cover: Code
     }>
+    /** Insures one account, or a list of households, at the price of the offer. Anyone can do this, with their own money. */
+    buy: ActionMethod<{
+      /** Cover */
+      cover: Code
+      /** Sum insured */
+      amount: Amount
+      /** Account that payouts go to */
+      holder?: Address | undefined
+      /** List of households */
+      list?: string | undefined
+      /** Add to what they hold already */
+      again?: boolean | undefined
+      /** Go on, although the cover may never pay */
+      allowUnmeasured?: boolean | undefined
+      /** Go on, although the operators’ bonds cover less than all plans could pay */
+      beyondBonds?: boolean | undefined
+    }>
     /** Buys the whole shared limit for a group. Its members can then pay their premiums to the seller. Only the seller can do this. */
     buyForGroup: ActionMethod<{
       /** Cover of the group, or its pool */
       cover: Code
       /** Go on, although the cover may never pay */
       allowUnmeasured?: boolean | undefined
+    }>
+    /** Buys each member of a table the cover that she lacks. Anyone can do this, with their own money. */
+    buyForMembers: ActionMethod<{
+      /** Cover */
+      cover: Code
+      /** Table of members, as CSV */
+      members: string
+      /** Add to what they hold already */
+      again?: boolean | undefined
+      /** Go on, although the cover may never pay */
+      allowUnmeasured?: boolean | undefined
+      /** Go on, although the operators’ bonds cover less than all plans could pay */
+      beyondBonds?: boolean | undefined
+      /** The new accounts belong to other people */
+      allowNewAccounts?: boolean | undefined
     }>
     /** Pays an account its payouts, refunds and capital from one pool. Anyone can do this. The money goes to its owner. */
     collect: ActionMethod<{

@@ -51,6 +51,8 @@ export type GroupPurchaseParameters = WriteParameters &
   Pick<PurchaseParameters, 'again' | 'beyondBonds' | 'allowUnmeasured'> & {
     /** 1 to 50,000 accounts, each with its own sum insured. */
     members: readonly Member[]
+    /** Buys for new accounts although the list lacks some that the payer has insured. Set it if they are other people. */
+    allowNewAccounts?: boolean | undefined
   }
 
 /** Plans a purchase for members, and refuses it as `buyForMembers` does. */
@@ -72,6 +74,7 @@ async function planMembers(sender: Sender, parameters: GroupPurchaseParameters) 
       coverId,
       members,
       again: parameters.again,
+      allowNewAccounts: parameters.allowNewAccounts,
       overrides: parameters,
     })),
     sellerBond: await describeSellerBond(sender.network, coverId),

@@ -81,6 +81,7 @@ const PARAMETERS: Record<SharedInput, string> & Partial<Record<Input, string>> =
 }
 
 const CHAIN: Offers<ChainRemedies> = {
+  earlierAccounts: () => 'name her former account in `earlierAccounts`, or in the column "earlier accounts" of a table',
   acceptRisk: field => `to go on anyway, pass \`${field}: true\``,
   look: asked => asked && READ_BY[asked.subject] && `call \`${READ_BY[asked.subject]}\` to see ${asked.what}`,
   step: step => STEPS[step],

@@ -86,7 +86,10 @@ export async function readOrder(site: Site, file: MembersFile): Promise<MembersT
 export async function prepareOrder(
   site: Site,
   order: Order,
-  purchase: { account: Address; coverId: Hex } & Pick<Overrides, 'allowUnmeasured' | 'beyondBonds'>,
+  purchase: { account: Address; coverId: Hex; allowNewAccounts?: boolean | undefined } & Pick<
+    Overrides,
+    'allowUnmeasured' | 'beyondBonds'
+  >,
 ) {
   const parameters = { ...purchase, manifest: site.manifest }
   const shownAssets = order.sums.reduce((total, sum) => total + sum)

@@ -1,4 +1,10 @@
-import { collectFromFacility, collectFromPool, depositCapital } from '@nexus/cover/onchain/holders/declared'
+import {
+  buyCover,
+  buyForMembers,
+  collectFromFacility,
+  collectFromPool,
+  depositCapital,
+} from '@nexus/cover/onchain/holders/declared'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { coverIdOf, isPoolId } from '@nexus/cover/onchain/pools/read'
 import { allotToMembers, buyForGroup, collectFromGroup } from '@nexus/cover/onchain/shared-limits/declared'
@@ -174,11 +180,14 @@ export const poolCommands = {
       again: flag(
         'with --members or --list: add the sums to what they hold (default: buy only what is missing); with --safe: also if the Safe has sent the same before',
       ),
+      allowNewAccounts: flag(
+        'with --members: buy for new accounts although the table lacks some that you have insured; they are other people',
+      ),
       ...peopleListOptions,
       beyondBonds,
       allowUnmeasured,
     },
-    actions: [buyForGroup],
+    actions: [buyCover, buyForMembers, buyForGroup],
     async plan(input, deps) {
       const { pool, offer, amount, holder, list, members } = input
       const isWhole = [amount, holder, list, members].every(given => given === undefined)

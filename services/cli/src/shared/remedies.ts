@@ -66,6 +66,7 @@ const STEPS: Record<Step, string> = {
 }
 
 const CHAIN: Offers<ChainRemedies> = {
+  earlierAccounts: () => 'put her former account into the column "earlier accounts"',
   acceptRisk: field => {
     const words = has(field) ? flagName(field) : has('set') && `--set ${field}=true`
     return words ? `to go on anyway, add ${words}` : null

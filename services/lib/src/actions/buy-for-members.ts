@@ -16,11 +16,12 @@ export type BoughtForMembers = Omit<BoughtCover, 'holder'> & {
 }
 export type PrepareBuyForMembersReturnType = BoughtForMembers & Prepared
 export type BuyForMembersReturnType = BoughtForMembers & { transactions: SentCall[] }
-export type BuyForMembersErrorCode = BuyCoverErrorCode | 'bad-members' | 'not-supported'
+export type BuyForMembersErrorCode = BuyCoverErrorCode | 'bad-members' | 'replaced-accounts' | 'not-supported'
 
 /**
  * As `buyCover` for a list of members, 500 in each transaction. Each member holds its own cover, and gets its own payouts
- * and refunds. A repeated or corrected list buys only the difference, unless `again` is set.
+ * and refunds. A repeated or corrected list buys only the difference, unless `again` is set. It refuses a list that adds
+ * new accounts and lacks some that the payer has insured, unless `allowNewAccounts` is set.
  * @throws NexusError with a `BuyForMembersErrorCode`
  * @example
  * const members = [{ holder, sumInsuredAssets: parseUnits('200', 6) }]
@@ -45,6 +46,7 @@ export async function prepareBuyForMembers(
 ): Promise<PrepareBuyForMembersReturnType> {
   requireNetwork(client, parameters, '{ manifest, coverId, members }')
   requireBoolean('again', parameters.again)
+  requireBoolean('allowNewAccounts', parameters.allowNewAccounts)
   requireBoolean('beyondBonds', parameters.beyondBonds)
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
   return prepareGroupPurchase(client, parameters).catch(throwForSdk)

@@ -9,6 +9,7 @@ import { findAction, listActions } from '../declared/catalogue.ts'
 import type { ActionMethod, WriteActionReturnType } from '../declared/types.ts'
 import type { SendErrorCode } from '../errors.ts'
 import { findManifestOf } from '../generation.ts'
+import { throwForSdk } from '../remedies.ts'
 import { createSigner } from '../signer.ts'
 import { requireNetwork, requireParameters } from '../usage.ts'
 import { connectSender, sendAction, type WriteParameters } from '../write.ts'
@@ -57,7 +58,7 @@ export async function prepareWriteAction<Name extends string>(
   const sender = await connectSender(client, parameters)
   const chain = { ...sender.network, manifest: await findManifestOf(sender.network, Object.values(texts)) }
   const context = { chain, account: sender.account.address, signer: createSigner(sender) }
-  const { calls, effects = {}, warnings = [] } = await planDeclared(context, action, texts)
+  const { calls, effects = {}, warnings = [] } = await planDeclared(context, action, texts).catch(throwForSdk)
   return { calls: [...calls], effects, warnings: warnings.map(messageText) }
 }
 

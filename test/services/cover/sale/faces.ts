@@ -106,6 +106,7 @@ export function saleFaces(world: RecordsWorld, assistant: Assistant): Face<Order
     manifest,
     coverId,
     members: [{ holder, sumInsuredAssets: SUM_ASSETS }],
+    allowNewAccounts: true, // one buyer insures another person through each face
   })
   const table = ({ holder }: Order) => write('members.csv', `account,sum insured\n${holder},80\n`)
   const poolBuy = ({ coverId }: Order, ...more: string[]) =>
@@ -121,8 +122,15 @@ export function saleFaces(world: RecordsWorld, assistant: Assistant): Face<Order
       name: 'prepareBuyForMembers',
       act: order => sdk.prepareBuyForMembers(client, group(order)).then(send).then(messages),
     },
+    {
+      name: 'holder.buy',
+      async act({ coverId: cover, holder }) {
+        const { effects } = await sdk.nexusActions({ manifest })(client).holder.buy({ cover, amount, holder })
+        return messages(effects as { findings: sdk.Finding[] })
+      },
+    },
     { name: 'pool buy', act: order => poolBuy(order, '--amount', amount, '--holder', order.holder) },
-    { name: 'pool buy --members', act: order => poolBuy(order, '--members', table(order)) },
+    { name: 'pool buy --members', act: order => poolBuy(order, '--members', table(order), '--allow-new-accounts') },
     {
       name: 'studio',
       async act(order) {
@@ -137,7 +145,7 @@ export function saleFaces(world: RecordsWorld, assistant: Assistant): Face<Order
           buysAgain: false,
         }
         const { order: read } = await readOrder(site, file)
-        const purchase = { account: buyer.address, coverId, beyondBonds: false }
+        const purchase = { account: buyer.address, coverId, beyondBonds: false, allowNewAccounts: true }
         return read ? prepareOrder(site, read, purchase).then(send).then(messages) : ''
       },
     },

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { createList } from '@nexus/cover/terms/distribution/list'
-import { buyCover, buyForMembers, deposit, openPool } from '@nexus/lib/actions'
+import { buyCover, buyForMembers, deposit, nexusActions, openPool } from '@nexus/lib/actions'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
@@ -21,6 +21,7 @@ import {
   toHex,
   zeroHash,
 } from 'viem'
+import { prepareOrder, readOrder } from '../../../../dapp/src/studio/engine/members.ts'
 import { listText } from '../../../support/list-text.ts'
 import { nexus } from '../../../support/nexus.ts'
 import { compileCache } from '../../../support/process.ts'
@@ -62,6 +63,7 @@ export function testMembersTable(count: number): void {
       coverId,
       members: [{ holder, sumInsuredAssets: 100n * USD }],
       allowUnmeasured: true,
+      allowNewAccounts: true,
     })
 
   before(async () => {
@@ -124,13 +126,48 @@ export function testMembersTable(count: number): void {
     expect(await spent()).to.equal(5 * count)
   })
 
+  it('refuses in every face a table that replaces an insured account, until it names the earlier one', async () => {
+    const { manifest, rpc, chain } = world
+    const table = rows.with(3, [member(-3), 100])
+    const args = command('replaced.csv', table)
+    const text = ['account,sum insured', ...table].join('\n')
+    const members = table.map(([holder]) => ({ holder: holder as Address, sumInsuredAssets: 100n * USD }))
+    const bySdk = (members: unknown) =>
+      buyForMembers(rpc.walletOf(clerk), { manifest, coverId, members, allowUnmeasured: true })
+    const { holder } = rpc.walletOf(clerk).extend(nexusActions({ manifest }))
+    const site = { rpcUrls: [chain.url], manifest, studioNodes: [] }
+    const unit = { symbol: 'nxUSD', decimals: 6 }
+    const file = { name: 'members.csv', bytes: Buffer.from(text), coverId, unit, assets: null, buysAgain: false }
+    const { order } = await readOrder(site, file)
+    const refusals = [
+      JSON.parse(await run(args, ['--json'])),
+      await bySdk(members).catch(error => error),
+      await holder.buyForMembers({ cover: coverId, members: text, allowUnmeasured: true }).catch(error => error),
+      await prepareOrder(site, order, { account: clerk.address, coverId, allowUnmeasured: true }).catch(error => error),
+    ]
+    for (const { code, details } of refusals)
+      expect({ code, ...details }).to.deep.include({
+        code: 'replaced-accounts',
+        dropped: [member(3)],
+        added: [member(-3)],
+      })
+    expect(refusals[0].message).to.include('the column "earlier accounts"').and.include('add --allow-new-accounts')
+    for (const { message } of refusals.slice(1, 3))
+      expect(message).to.include('`earlierAccounts`').and.include('pass `allowNewAccounts: true`')
+
+    const moved = members.with(3, { ...members[3], earlierAccounts: [member(3)] })
+    expect((await bySdk(moved)).transactions).to.deep.equal([])
+    expect(await run(command('short.csv', rows.slice(1))), 'a table that only drops').to.include('nothing to buy')
+    expect(await spent()).to.equal(5 * count)
+  })
+
   it('buys only the corrections, and names who keeps too much', async () => {
     const corrected = rows
       .with(3, [member(-3), 100])
       .with(4, [member(4), 140])
       .with(5, [member(5), 60])
-    expect(await run(command('members.csv', corrected))).to.match(
-      new RegExp(`cancel it: ${member(5)}\n.*keep their cover: ${member(3)}\n.*"earlier accounts"`),
+    expect(await run(command('members.csv', corrected), ['--allow-new-accounts'])).to.match(
+      new RegExp(`cancel it: ${member(5)}\n.*keep their cover: ${member(3)}\n`),
     )
     expect(await spent()).to.equal(5 * count + 5 + 2)
     const holders = [-3, 4, 5, count - 1].map(member)
@@ -165,7 +202,7 @@ export function testMembersTable(count: number): void {
       [`${member(-23)},${member(12)}`, 100],
       [`${member(12)},`, 100],
     ]
-    const args = command('moved.csv', table, 'account,earlier accounts,sum insured')
+    const args = [...command('moved.csv', table, 'account,earlier accounts,sum insured'), '--allow-new-accounts']
     expect(await run(args)).to.include(`member again: ${member(10)}, ${member(11)}\n`)
     expect(await run(args)).to.include('nothing to buy')
     expect((await spent()) - before).to.equal(2 + 5)
@@ -202,6 +239,19 @@ export function testMembersTable(count: number): void {
     })
     expect(await refused.catch(error => error.code)).to.equal('pays-token')
     expect((await spent()) - before).to.equal(5 + 2 + 5)
+  })
+
+  it('buys as a declared action, for one account and for a table', async () => {
+    const { holder } = world.rpc.walletOf(clerk).extend(nexusActions({ manifest: world.manifest }))
+    const [before, purchase] = [await spent(), { cover: coverId, allowUnmeasured: true }]
+    const one = await holder.buy({ ...purchase, amount: '100 nxUSD', holder: member(-40) })
+    expect(one.effects).to.include({ assets: 5n * USD, sumInsuredAssets: 100n * USD })
+    const members = `account,sum insured\n${member(-40)},100\n${member(-41)},60`
+    const { warnings } = await holder.buyForMembers({ ...purchase, members, allowNewAccounts: true })
+    expect(warnings[0]).to.include('already hold this cover: 1 of 2')
+    expect((await spent()) - before).to.equal(5 + 3)
+    const zero = ['pool', 'buy', poolId, '--offer', '0', '--amount', '1 nxUSD', '--holder', `0x${'0'.repeat(40)}`]
+    expect(await run([...zero, ...command('none.csv', []).slice(8)])).to.include('bad-address')
   })
 
   it('buys nothing again behind an endpoint whose events and calls lack the last block', async () => {

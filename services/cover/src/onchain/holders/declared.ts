@@ -7,6 +7,8 @@ import {
   addressField,
   amountField,
   choiceField,
+  type FieldTexts,
+  flagField,
   hashField,
   optionalField,
   textField,
@@ -18,15 +20,17 @@ import { toSender } from '@nexus/actions/sender'
 import { amountValue } from '@nexus/kit/message'
 import { refusal } from '@nexus/kit/refusal'
 import { adviceText } from '@nexus/kit/remedies'
-import { type Claim, readList } from '../../terms/distribution/list.ts'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { type Claim, type ListView, readList } from '../../terms/distribution/list.ts'
 import { batchesOf } from '../distribution/calls.ts'
 import { planHouseholdPayouts } from '../distribution/claims.ts'
 import { planFacilityCollection, planOrder } from '../facilities/invest.ts'
 import { planCollection } from '../pools/collect.ts'
 import { planDeposit } from '../pools/deposit.ts'
 import { describePool } from '../pools/describe-pool.ts'
-import { parsePoolId } from '../pools/ids.ts'
-import { coverPoolsOf } from '../pools/read.ts'
+import { parseCoverId, parsePoolId } from '../pools/ids.ts'
+import type { Member } from '../pools/insured-members.ts'
+import { assetOfPool, coverPoolsOf, poolIdOf } from '../pools/read.ts'
 import { say } from './messages.ts'
 
 type Collection = Pick<Awaited<ReturnType<typeof planCollection>>, 'asset' | 'assets' | 'calls'>
@@ -82,6 +86,59 @@ export const depositCapital = defineAction({
       lacking > 0n ? [say('stillLacking', { amount: amountValue(lacking, planned.asset), time: { at: startsAt } })] : []
     return { calls, warnings, effects: { assets, paysDuringDispute, shares }, pool: planned.pool }
   },
+})
+
+const assetOfCover = (chain: ChainReader, { cover = '' }: FieldTexts) =>
+  assetOfPool(chain, poolIdOf(parseCoverId(cover.trim())))
+
+const listField: ActionField<ListView> = {
+  ...textField(say('list'), Number.MAX_SAFE_INTEGER),
+  parse: text => readList(parseJson(text)),
+}
+
+const membersField: ActionField<readonly Member[]> = {
+  ...textField(say('members'), Number.MAX_SAFE_INTEGER),
+  async parse(text, chain, texts) {
+    const { readMembers } = await import('../pools/members-table.ts')
+    return readMembers(new TextEncoder().encode(text), await assetOfCover(chain, texts))
+  },
+}
+
+const purchaseFields = {
+  again: flagField(say('buyAgain')),
+  allowUnmeasured: riskField(say('allowUnmeasured')),
+  beyondBonds: riskField(say('beyondBonds')),
+}
+
+export const buyCover = defineAction({
+  name: 'holder.buy',
+  title: say('buy'),
+  about: say('buyAbout'),
+  who: say('depositor'),
+  done: say('bought'),
+  fields: {
+    cover: hashField(say('cover')),
+    amount: amountField(say('sumInsured'), assetOfCover),
+    holder: optionalField(addressField(say('holder'))),
+    list: optionalField(listField),
+    ...purchaseFields,
+  },
+  plan: async (context, input) => (await import('./purchases.ts')).planCover(context, input),
+})
+
+export const buyForMembers = defineAction({
+  name: 'holder.buyForMembers',
+  title: say('buyForMembers'),
+  about: say('buyForMembersAbout'),
+  who: say('depositor'),
+  done: say('bought'),
+  fields: {
+    cover: hashField(say('cover')),
+    members: membersField,
+    ...purchaseFields,
+    allowNewAccounts: riskField(say('allowNewAccounts')),
+  },
+  plan: async (context, input) => (await import('./purchases.ts')).planMembers(context, input),
 })
 
 export const collectFromFacility = defineAction({

@@ -16,7 +16,15 @@ import { describeFacility, facilitiesContract, hasFacilities, readHolding } from
 import { readReceivedTokens } from '../pools/holdings.ts'
 import { coverIdOf, coverPoolsOf, isCoverId, poolIdOf } from '../pools/read.ts'
 import { allotToMembers, buyForGroup, collectFromGroup, joinGroup } from '../shared-limits/declared.ts'
-import { collectFromFacility, collectFromPool, depositCapital, payHouseholds, stopStandingOrder } from './declared.ts'
+import {
+  buyCover,
+  buyForMembers,
+  collectFromFacility,
+  collectFromPool,
+  depositCapital,
+  payHouseholds,
+  stopStandingOrder,
+} from './declared.ts'
 import { say } from './messages.ts'
 
 const collect: DutyKind = { name: 'holder.collect', role: 'holder', action: collectFromPool }
@@ -247,6 +255,13 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
 
 const kinds = [collect, collectCapital, checkOrder, fund, buy, pay]
 
-const actions = [...kinds.map(kind => kind.action), joinGroup, allotToMembers, collectFromGroup]
+const actions = [
+  ...kinds.map(kind => kind.action),
+  buyCover,
+  buyForMembers,
+  joinGroup,
+  allotToMembers,
+  collectFromGroup,
+]
 
 export const holderArea: DutyArea = { title: say('title'), kinds, actions, findDuties }

@@ -5,7 +5,7 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
 import { sum } from '@nexus/kit/bigint'
-import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { refusal } from '@nexus/kit/refusal'
 import { byInput } from '@nexus/kit/remedies'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -19,7 +19,9 @@ import { preparation } from '../distribution/calls.ts'
 import { findDistribution } from '../distribution/read.ts'
 import { findGroup, hasGroup } from '../shared-limits/read.ts'
 import { buyCall, buyManyCall } from './calls.ts'
+import { readEarlyEnd } from './end.ts'
 import { compareWithHoldings, type Member, type MembersStanding } from './insured-members.ts'
+import { requireNoReplacement } from './member-checks.ts'
 import { planPayment, requireAmount } from './payment.ts'
 import { assetOfPool, coverAt, poolIdOf } from './read.ts'
 import { premiumOf, subsidyOf } from './shares.ts'
@@ -88,7 +90,7 @@ export async function planPurchase(sender: Sender, purchase: Purchase): Promise<
   if (!missing) return { calls: [], ...facts }
   requireNoRefusal(checked.findings, purchase.overrides)
   const buy = { ...buyCall(network.manifest, coverId, sumInsuredAssets, holder), ...(isDifference && { isDifference }) }
-  return { calls: [...calls, ...(await planPayment(sender, buy, asset, price.priceAssets))], ...facts }
+  return { calls: [...calls, ...(await planPremium(sender, coverId, buy, asset, price.priceAssets))], ...facts }
 }
 
 /**
@@ -106,6 +108,20 @@ async function requireSharedPurchase(network: Readable, coverId: Hex, wanted: re
     'the members of a group share this cover, so it is sold only whole. Its seller buys it with `nexus pool buy` and no amount, and members pay with `nexus pool join`',
     { coverId },
   )
+}
+
+/** Plans the payment, and explains a sale that the seller has ended: the contract's refusal names only the times that this has moved. */
+async function planPremium(sender: Sender, coverId: Hex, call: PlannedCall, asset: Asset, assets: bigint) {
+  try {
+    return await planPayment(sender, call, asset, assets)
+  } catch (cause) {
+    if (!(cause instanceof NexusError && cause.details['reason'] === 'Pools_NotOnSale')) throw cause
+    const endedAt = await readEarlyEnd(sender.network, poolIdOf(coverId))
+    if (endedAt === null) throw cause
+    const explanation = `The seller ended the sales of this pool on ${formatUtcSeconds(endedAt)}. Choose a cover of another pool.`
+    const details = { ...cause.details, explanation }
+    throw new NexusError(cause.exitCode, cause.code, `${explanation} (Pools_NotOnSale)`, { details, cause })
+  }
 }
 
 async function readPrice(network: Readable, coverId: Hex, premiumAssets: bigint): Promise<Price> {
@@ -127,11 +143,13 @@ export interface PlannedGroupPurchase extends Price, OfferCheck {
 export interface GroupPurchase extends Pick<Purchase, 'again' | 'overrides'> {
   coverId: Hex
   members: readonly Member[]
+  /** Buys for new accounts although the table lacks some that the payer has insured. */
+  allowNewAccounts?: boolean | undefined
 }
 
 /**
  * Buys for 500 members in each transaction. Each holds a cover of its own. There are no calls if nobody lacks cover.
- * @throws NexusError `bad-members`, `not-supported`, `pending-transaction`, and those of `planPurchase`
+ * @throws NexusError `bad-members`, `replaced-accounts`, `not-supported`, `pending-transaction`, and those of `planPurchase`
  */
 export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase): Promise<PlannedGroupPurchase> {
   const { coverId, members, again = false } = purchase
@@ -154,6 +172,7 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
     ? await readStanding(sender, coverId, members)
     : await compareWithHoldings(network, { coverId, members, payer: sender.account.address })
   if (again) requireAddable(members, standing)
+  else if (!purchase.allowNewAccounts) requireNoReplacement(members, standing)
   const wanted = again ? members : standing.missing
   const sumInsuredAssets = sum(wanted.map(member => member.sumInsuredAssets))
   const checked = await checkSale(network, { coverId, sumInsuredAssets: sumInsuredAssets || null })
@@ -175,7 +194,7 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
   requireNoRefusal(checked.findings, purchase.overrides)
   // One purchase of the whole sum shows now whether the capacity and the subsidy last until the end of the list.
   const trial = second ? buyCall(network.manifest, coverId, sumInsuredAssets, sender.account.address) : first.call
-  const approvals = (await planPayment(sender, trial, asset, priceAssets)).slice(0, -1)
+  const approvals = (await planPremium(sender, coverId, trial, asset, priceAssets)).slice(0, -1)
   const purchases = batches.map(
     ({ call }, n): PlannedCall => ({
       ...call,
