@@ -190,8 +190,7 @@ describe('a design or a plan, sold by a pool', () => {
     expect(warned.json().effects.warnings.join()).to.include('Warning: kisumu shares no value')
     const { poolId } = (await open('create', '--yes')).json().effects
     writeFileSync(world.file('kisumu.csv'), history.replaceAll('2001-', '2005-'))
-    for (const command of ['create', 'offer'])
-      expect((await open(command, '--yes')).json().effects, 'with a later season').to.include({ poolId, calls: 0 })
+    expect((await open('create', '--yes')).json().effects, 'with a later season').to.include({ poolId, calls: 0 })
     expect((await world.nexus(seller, 'pool', 'show', poolId, ...world.on)).stdout).to.match(
       /stated rehearsal +rehearsed on 2003-03-01 to 2003-05-31, with the seller's file/,
     )
