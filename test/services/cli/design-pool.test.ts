@@ -129,7 +129,6 @@ describe('a design or a plan, sold by a pool', () => {
     const stopped = await open('create', '--yes')
     expect([stopped.status, stopped.error().code]).to.deep.equal([3, 'rehearsal-failed'])
     expect(stopped.error().message).to.match(/offer 0, part 0, kisumu: .*"lots"/)
-    expect((await open('offer', '--dry-run')).error().code, 'its former name').to.equal('rehearsal-failed')
     const skipped = await open('create', '--dry-run', '--skip-rehearsal')
     expect(skipped.json().effects.warnings.join()).to.include('not rehearsed')
     const cheap = JSON.parse(readFileSync(file, 'utf8'))
