@@ -1240,6 +1240,7 @@ export type ContractErrorName =
   | 'Orders_UriTooLong'
   | 'Outbox_AlreadySent'
   | 'Outbox_FeeShort'
+  | 'Outbox_FormerCommittee'
   | 'Outbox_NoFeeds'
   | 'Outbox_NotFinal'
   | 'Outbox_NotSent'
