@@ -91,7 +91,9 @@ describe('a recall on a new network', function () {
   }
 
   it('shows code that was never certified, and refuses a cover above the level of a certificate', async () => {
-    expect(await w.run(`pool show ${sold.coverId}`)).to.match(/code +model never certified, reader never certified/)
+    expect(await w.run(`pool show ${sold.coverId}`)).to.match(
+      /code +model \S+@[\d.]+ never certified, reader never certified/,
+    )
     model = await w.certify('model', sold.feed.modelCodeHash, { eql: 1, expires: '2015-02-01' })
     expect(await codeOf(open({ season: '06-02..07-31' }))).to.equal('weak-certificate')
     expect(await codeOf(open({ season: '06-02..07-31', isStated: false }))).to.equal('no error')

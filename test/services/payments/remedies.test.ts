@@ -177,6 +177,15 @@ describe('an officer who follows the remedy that her face names gets her list ta
       ledger.close()
     })
   }
+
+  it("by the SDK, with the command's name of a field, and never with an unknown one", async () => {
+    const at = { ledger: path.join(root, 'ledger'), keyFile: path.join(root, 'key') }
+    const { list: bytes } = CASES['IDs under an unknown header']
+    const given = { ...at, bytes, file: 'list.csv', purpose: 'May', template: 'mobile-money', by: 'Olive' }
+    const refused = await importPayments({ ...given, columns: { kadi: 'Kadi' } }).catch(error => error)
+    expect(refused.code).to.equal('bad-option')
+    expect(await importPayments({ ...given, columns: { id: 'Kadi' } })).to.include({ people: 2 })
+  })
 })
 
 describe('a correction of an earlier upload', () => {

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { COLUMNS, type Column, headerKey, usualHeader, wordOf } from '@nexus/payments/people/lists/columns'
+import { COLUMNS, type Column, findColumn, usualHeader, wordOf } from '@nexus/payments/people/lists/columns'
 import type { Mapping } from '@nexus/payments/people/lists/header'
 import { release } from '@nexus/payments/people/lists/people-table'
 import { type Input, oneOf, optional, optionalRepeated } from '../shared/fields.ts'
@@ -7,7 +7,7 @@ import { peopleListOptions } from '../shared/people-list.ts'
 
 function parseColumn(text: string): [Column, string] {
   const [, field = '', header = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? []
-  const column = COLUMNS.find(one => [one, usualHeader(one)].map(headerKey).includes(headerKey(field)))
+  const column = findColumn(field)
   if (column) return [column, header.trim()]
   const fields = COLUMNS.map(usualHeader).join(', ')
   throw inputError('bad-option', `invalid --column "${text}": expected FIELD=HEADER, where FIELD is one of ${fields}`)

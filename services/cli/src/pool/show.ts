@@ -82,11 +82,14 @@ async function withBrake(network: CommandNetwork, scope: BrakeScope, shown: Show
 async function describeCode(network: CommandNetwork, { parts }: Pick<GetCoverReturnType, 'parts'>): Promise<Row[]> {
   const read = parts
     .flatMap(part => [part, ...part.fallbacks])
-    .flatMap(({ feedId, untrusted }) => (untrusted ? readFeedStanding(network, feedId, untrusted.feed) : []))
-  const texts = (await Promise.all(read)).flatMap(({ code, isStopped }) => [
-    code.map(({ role, standing }) => `${role} ${standing?.status ?? 'never certified'}`).join(', '),
-    ...(isStopped ? ['the seats have stopped its evidence'] : []),
-  ])
+    .flatMap(({ feedId, untrusted }) => (untrusted ? { feedId, feed: untrusted.feed } : []))
+    .map(async ({ feedId, feed }) => {
+      const { code, isStopped } = await readFeedStanding(network, feedId, feed)
+      const names = { model: `model ${printable(`${feed.model}@${feed.modelVersion}`)}`, reader: 'reader' }
+      const standings = code.map(({ role, standing }) => `${names[role]} ${standing?.status ?? 'never certified'}`)
+      return [standings.join(', '), ...(isStopped ? ['its evidence is stopped'] : [])]
+    })
+  const texts = (await Promise.all(read)).flat()
   return texts.length > 0 ? [['code', [...new Set(texts)].join('; ')]] : []
 }
 

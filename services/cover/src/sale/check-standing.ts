@@ -46,13 +46,13 @@ const eachOnce = (findings: readonly Finding[]): Finding[] => [
 
 function checkRecall(subject: string, { feedId, code, isStopped }: FeedStanding): Finding[] {
   if (isStopped) {
-    const message = `${subject} cannot be sold: the seats have stopped the evidence of its feed ${feedId}. Choose another feed`
+    const message = `${subject} cannot be sold: the evidence of its feed ${feedId} is stopped, until those who govern the network resume it. Choose a cover on another feed`
     return [createFinding('recalled', message, { feedId })]
   }
   return code.flatMap(({ role, standing }) => {
     if (!standing || !isRecalled(standing.status)) return []
     const { componentId, status } = standing
-    const message = `${subject} cannot be sold: its ${role} is ${status} in the component registry, as ${componentId}. Choose a design with another ${role}, or another version`
+    const message = `${subject} cannot be sold: its ${role} is ${status} in the component registry, as ${componentId}. Choose a cover that runs another ${role} or another version, or wait until the recall ends`
     return createFinding('recalled', message, { componentId, status })
   })
 }

@@ -271,7 +271,8 @@ export const say = defineMessages('nvm', {
   resumeEvidence: 'Propose to resume its evidence',
   resumeEvidenceAbout: 'This proposes that operators sign its stopped feeds again, and votes yes.',
   cannotStop: 'The component registry of this network is of an earlier release, and cannot stop a feed.',
-  noneRunning: 'No open cover and no repeating feed that still gets evidence rests on it.',
+  noneRunning:
+    'Nothing is left to stop: no open cover or repeating feed rests on it, or their feeds are stopped already.',
   noneStopped: 'None of its open covers and repeating feeds is stopped.',
   enforce: 'Lift the caps of its feeds',
   enforceAbout: 'Its feeds are still capped below its certificate, so their covers may get no evidence.',

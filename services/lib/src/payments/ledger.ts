@@ -1,5 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Template } from '@nexus/payments/formats/template'
+import { COLUMNS, findColumn } from '@nexus/payments/people/lists/columns'
+import type { Mapping } from '@nexus/payments/people/lists/header'
 import { release } from '@nexus/payments/people/lists/people-table'
 import { hasLedger, openLedger } from '@nexus/payments/store/ledger'
 import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
@@ -52,8 +54,23 @@ export const readListTemplate = ({
   currency?: string
 }): Template => chooseTemplate(template, { ...(country && { country }), ...(currency && { currency }) })
 
+function toMapping(columns: Record<string, string>): Mapping {
+  const entries = Object.entries(columns).map(([field, header]) => {
+    const column = findColumn(field)
+    if (column) return [column, header]
+    throw inputError('bad-option', `\`columns\` names the unknown field "${field}": use one of ${COLUMNS.join(', ')}`)
+  })
+  return Object.fromEntries(entries)
+}
+
+interface Answers {
+  columns?: Record<string, string>
+  releasedRows?: readonly number[]
+}
+
 /** Returns the parameters of a list as its reader takes them. */
-export const toListChoices = <Parameters extends { releasedRows?: readonly number[] }>(parameters: Parameters) => ({
+export const toListChoices = <Parameters extends Answers>({ columns = {}, ...parameters }: Parameters) => ({
   ...parameters,
+  columns: toMapping(columns),
   corrections: parameters.releasedRows?.map(release),
 })

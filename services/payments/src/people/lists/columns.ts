@@ -196,3 +196,7 @@ export function resembles(header: string, column: Column): boolean {
     .split(' ')
     .some(word => BY_NAME.get(word)?.includes(column))
 }
+
+/** Finds the column that a user means by its own name, such as `person`, or by its usual header, such as `id`. */
+export const findColumn = (field: string): Column | undefined =>
+  COLUMNS.find(one => [one, usualHeader(one)].map(headerKey).includes(headerKey(field)))
