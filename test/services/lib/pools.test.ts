@@ -167,7 +167,9 @@ describe('the SDK for pools and covers', () => {
     expect(await failure(deposit(client, { manifest, poolId, assets: 10n ** 20n }))).to.equal('insufficient-balance')
     expect(await failure(deposit(client, { manifest, poolId, assets: 0n }))).to.equal('bad-amount')
     expect(await failure(deposit(client, { manifest, poolId: february, assets: USD }))).to.equal('bad-pool-id')
-    expect(await complaint(deposit(client, { manifest, poolId, assets: USD, layer: 'senior' }))).to.include('allows 0:')
+    expect(await complaint(deposit(client, { manifest, poolId, assets: USD, layer: 'senior' }))).to.include(
+      'takes 0 base units at most',
+    )
     const tooEarly = () =>
       buyCover(client, { manifest, coverId: february, sumInsuredAssets: USD, allowUnmeasured: true })
     expect(await failure(tooEarly())).to.equal('Pools_NotOnSale')
@@ -262,7 +264,7 @@ describe('the SDK for pools and covers', () => {
     expect(await failure(cancelCover(clientFor(investor), { manifest, coverId: february }))).to.equal('not-holder')
     expect(await failure(cancelCover(clientFor(buyer), { manifest, coverId: march }))).to.equal('Pools_NotCancellable')
     expect(await complaint(cancelCover(clientFor(buyer), { manifest, coverId: march }))).to.match(
-      /allows no cancellations\. You keep the cover\.$/,
+      /cannot be cancelled: its offer allows no cancellations\.$/,
     )
     const tooMuch = cancelCover(clientFor(buyer), { manifest, coverId: february, sumInsuredAssets: 1_001n * USD })
     expect(await complaint(tooMuch)).to.match(/insured for 1000 nxUSD .* cannot cancel 1001 nxUSD/)

@@ -80,7 +80,7 @@ describe('premiums at pawaPay', () => {
   after(() => transport.close())
 
   /** Asks a phone with each of these endings for 500 KES. The test stands for the chain. */
-  function askFor(endings: readonly number[], store: Store = openStore(':memory:', [salesMigration])) {
+  function askFor(endings: readonly number[], store: Store = openStore(':memory:', migrations)) {
     let nowMs = 0
     const clock = { ...systemClock, nowMs: () => nowMs }
     const provider = pawaPayDeposits(ask, 'KES', clock.nowMs)
