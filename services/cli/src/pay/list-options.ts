@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { COLUMNS, type Column, findColumn, usualHeader, wordOf } from '@nexus/payments/people/lists/columns'
+import { COLUMNS, type Column, findColumn, headerKey, usualHeader, wordOf } from '@nexus/payments/people/lists/columns'
 import type { Mapping } from '@nexus/payments/people/lists/header'
 import { release } from '@nexus/payments/people/lists/people-table'
 import { type Input, oneOf, optional, optionalRepeated } from '../shared/fields.ts'
