@@ -68,7 +68,7 @@ const evidence: readonly OpenUse[] = [
   {
     name: 'Send an entry to a mirror',
     worst:
-      "Send old packs, which cost the keeper gas and delay later entries. Hand over to a committee that has anchored a pack, after which the mirror waits for its signatures",
+      'Send old packs, which cost the keeper gas and delay later entries. Hand over to a committee that has anchored a pack, after which the mirror waits for its signatures',
     withCaller: { EvidenceOutbox: 'handOver resend send' },
   },
 ]
