@@ -75,7 +75,7 @@ describe('the catalogue of packs', function () {
     for (const text of [
       author.address.slice(0, 6),
       'Certified',
-      'Conformance 2 of 4',
+      'Conformance 1 of 4',
       '2%',
       'Offers: 1. With buyers: 1.',
     ])
