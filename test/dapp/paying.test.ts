@@ -116,16 +116,21 @@ describe('paying on the web pages', () => {
   it("buys nothing more for a cooperative's repeated table", async () => {
     const member = newAccount()
     const table = toFile('members.csv', `account,sum insured\n${member},80\n`)
+    /** The buyer has insured other accounts before. */
+    async function payForOtherPeople(): Promise<void> {
+      await page.locator('input[type=file]').setInputFiles(table)
+      await press(PAY)
+      await page.getByLabel('The new accounts belong to other people').check()
+      await press(PAY)
+    }
     await open(`${url}/#/studio/members/${site.coverId}`)
     await readReviews(page)
-    await page.locator('input[type=file]').setInputFiles(table)
-    await press(PAY)
+    await payForOtherPeople()
     await reviewOf(page).waitFor()
     const colleague = page
 
     await open(`${url}/#/studio/members/${site.coverId}`)
-    await page.locator('input[type=file]').setInputFiles(table)
-    await press(PAY)
+    await payForOtherPeople()
     await says('1 cover is bought')
     await page.context().close()
 

@@ -263,7 +263,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
       '--dry-run',
     ]
     expect((await world.nexus(cooperative, ...tooMuch, ...world.on)).stderr).to.include(
-      'is 120.06 nxUSD, and its budget has 120 nxUSD left',
+      'Its part is 120.06 nxUSD, and 120 nxUSD are left',
     )
 
     const before = await help.balance(cooperative)
