@@ -268,7 +268,8 @@ describe('a network whose admin is a Safe', () => {
       { to: read('brake.json').calls[0].to, data: read('brake.json').calls[0].data },
     ])
     edit({ from: person(BEN) }, 'brake.json')
-    expect(await apply(BEN, at('brake.json')).catch(String)).to.include(`with --from ${safe}`)
+    const { remedies } = await apply(BEN, at('brake.json')).catch(error => error)
+    expect(remedies[0]).to.nested.include({ name: 'exportCalls', 'value.sender': safe })
     edit({ from: safe }, 'brake.json')
     await apply(BEN, at('brake.json'))
     writeFileSync(at('brake.json'), printed)
