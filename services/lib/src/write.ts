@@ -34,7 +34,7 @@ export async function connectSender(client: Client, parameters: WriteParameters)
 
 /** The table of errors loads at the first revert. */
 async function describeRevert(errorName: string, args: readonly string[]): Promise<string> {
-  const { explainRevert } = await import('./reverts/explain.ts')
+  const { explainRevert } = await import('./reverts/describe.ts')
   return sdkText(explainRevert(errorName, args, { isIntroduced: true }))
 }
 

@@ -51,7 +51,7 @@ export async function withAmountHints<T>(asset: Asset, run: () => Promise<T>, fi
   } catch (cause) {
     if (!(cause instanceof NexusError && ABOUT_AMOUNTS.has(cause.details['reason']))) throw cause
     const { exitCode, code, message, details } = cause
-    const { explainRevert } = await import('@nexus/lib/reverts/explain')
+    const { explainRevert } = await import('@nexus/lib/reverts/describe')
     const { reason, args } = details as { reason: string; args: string[] } // as `would-revert` has them
     const explanation = commandText(explainRevert(reason, args, { unit: asset }))
     throw new NexusError(exitCode, code, message, { details: { ...details, explanation }, cause })

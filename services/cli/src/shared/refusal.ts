@@ -44,7 +44,7 @@ export async function asVerdict<T>(act: () => Promise<T>): Promise<T> {
     const inner = reason === 'Nvm_CallFailed' ? innerError(args[1] ?? '') : null
     const because = inner && `${inner.errorName}(${inner.args.join(', ')})`
     // needs many modules, and most commands refuse nothing
-    const { explainRevert } = await import('@nexus/lib/reverts/explain')
+    const { explainRevert } = await import('@nexus/lib/reverts/describe')
     const text = inner
       ? `Call ${args[0]} of the decision failed. ${commandText(explainRevert(inner.errorName, inner.args))} (${inner.errorName})`
       : reason
