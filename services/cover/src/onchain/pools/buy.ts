@@ -172,7 +172,7 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
     ? await readStanding(sender, coverId, members)
     : await compareWithHoldings(network, { coverId, members, payer: sender.account.address })
   if (again) requireAddable(members, standing)
-  else if (!purchase.allowNewAccounts) requireNoReplacement(members, standing)
+  else if (!purchase.allowNewAccounts) requireNoReplacement(members, standing, sender.account.address)
   const wanted = again ? members : standing.missing
   const sumInsuredAssets = sum(wanted.map(member => member.sumInsuredAssets))
   const checked = await checkSale(network, { coverId, sumInsuredAssets: sumInsuredAssets || null })

@@ -1,7 +1,7 @@
 /** What a buyer must know of a table of members, beside what the accounts hold already. */
 import type { Message } from '@nexus/kit/message'
 import { refusal } from '@nexus/kit/refusal'
-import type { Address } from 'viem'
+import { type Address, isAddressEqual } from 'viem'
 import { say } from '../holders/messages.ts'
 import type { Member, MembersStanding } from './insured-members.ts'
 
@@ -21,10 +21,11 @@ function divideUnlisted(members: readonly Member[], { unlisted }: MembersStandin
 /**
  * Refuses a table that drops insured accounts and adds new ones. It may have the same people under other accounts, and only a holder
  * can cancel the cover that she would then have twice.
+ * @param payer is no dropped member, although it has insured itself
  * @throws Refusal `replaced-accounts`
  */
-export function requireNoReplacement(members: readonly Member[], standing: MembersStanding): void {
-  const { dropped } = divideUnlisted(members, standing)
+export function requireNoReplacement(members: readonly Member[], standing: MembersStanding, payer: Address): void {
+  const dropped = divideUnlisted(members, standing).dropped.filter(one => !isAddressEqual(one, payer))
   const holders = new Set(standing.partlyInsured)
   const added = standing.missing.map(({ holder }) => holder).filter(holder => !holders.has(holder))
   if (dropped.length === 0 || added.length === 0) return
