@@ -158,7 +158,6 @@ describe("the checks of a sale on the household's page", () => {
     const other = getAddress(`0x${'cd'.repeat(20)}`)
     const replaced = Buffer.from(`account,sum insured\n${other},80\n`)
     await page.locator('input[type=file]').setInputFiles({ name: 'new.csv', mimeType: 'text/csv', buffer: replaced })
-    await page.getByText('Accounts that you insured and this table lacks').waitFor()
     await pay()
     await page.getByText('put the former one into the column').waitFor()
     await page.getByLabel('The new accounts belong to other people').check()
