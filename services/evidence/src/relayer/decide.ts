@@ -32,7 +32,7 @@ export interface DecideDeps {
   peersAgree?(pack: PackRecord): Promise<boolean>
   /** Why the operator does not sign this window. It is asked again here, since a restart may have changed the scope. */
   windowObjection?(report: PackReport, feed: FeedSpec): Promise<string | undefined>
-  /** Left out, cumulative readings are signed in any order. */
+  /** Left out, readings are signed in any order, and again after a correction. */
   checkOrder?(report: PackReport): Promise<OrderVerdict>
   /** Keeps the feed of a pack that is not accepted, in case others anchor it. */
   rememberFeed?(feed: FeedSpec): void

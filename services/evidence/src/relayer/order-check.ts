@@ -1,9 +1,9 @@
-/** Checks a pack against the order of cumulative readings, by what this relayer has seen of the chain. */
+/** Checks a pack against the order of readings, by what this relayer has seen of the chain. */
 import { ReportFlag } from '@nexus/kit/report'
 import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { PackReport } from '../aep/build.ts'
-import { explainOutOfOrder } from '../scope/cumulative/order.ts'
+import { explainOutOfOrder } from '../scope/order.ts'
 import { contains, type FeedWindow, isInterimWindow } from '../scope/windows.ts'
 import { latestAmong } from './sequences.ts'
 

@@ -117,6 +117,20 @@ describe('the cumulative readings that one operator asks for (INV-REL-20)', () =
     expect(season.readPayout()).to.equal(25)
   })
 
+  for (const [what, terms] of [
+    ['a cover of the whole season', {}],
+    ['a fallback that is not needed', { fallback: 1, isStandby: true }],
+  ] as const)
+    it(`replace the reading of ${what} only through a dispute`, async () => {
+      const season = openRainSeason(folder, [cover(1, days(1, 9, feedId), terms)])
+      season.publish(8, SEASON)
+      expect(await season.ask(firstDays(8))).to.equal('anchored')
+      season.publish(8.5, RAISED)
+      expect([await season.ask(firstDays(8)), season.readPayout()]).to.deep.equal(['out-of-order', 25])
+      season.setState(8, 'void')
+      expect([await season.ask(firstDays(8)), season.readPayout()]).to.deep.equal(['anchored', 100])
+    })
+
   it('include a window that another cover is owed, with its first answer', async () => {
     const other = cover(2, days(1, 4, feedId))
     const season = openRainSeason(folder, [CUMULATIVE, other])

@@ -72,7 +72,10 @@ export function openRainSeason(folder: string, sold: readonly SoldWindow[] = [CU
       return one
     }
   const deps: WorkDeps = {
-    ...{ clock, log, registry, onStep() {} },
+    clock,
+    log,
+    registry,
+    onStep() {},
     state: openState(openStore(':memory:', migrations)),
     transport: httpTransport(undefined),
     readCap: async () => 4,

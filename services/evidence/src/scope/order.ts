@@ -1,9 +1,9 @@
-/** The order in which cumulative readings are signed (INV-REL-20): none after a later one, and none twice. */
+/** The order in which the readings of sold covers are signed (INV-REL-20): none twice, and no cumulative one after a later one. */
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { AnchorRecord, Registry } from '@nexus/runtime/evidence-registry/registry'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
-import { paysOn } from '../rules.ts'
-import { type FeedWindow, isInterimWindow } from '../windows.ts'
+import { paysOn } from './rules.ts'
+import { type FeedWindow, isInterimWindow } from './windows.ts'
 
 type Anchors = Pick<Registry, 'anchorsOfWindow' | 'anchorsWithin' | 'stateOf'>
 type Terms = Pick<SoldWindow, 'from' | 'to' | 'interimSeconds' | 'accepts'>
@@ -41,25 +41,24 @@ async function explainUnneeded(registry: Anchors, cover: SoldWindow, pack: FeedW
   const same = await findStanding(registry, finals)
   // A pack with the same statement has only lost a race. The check of revisions refuses it as a duplicate.
   if (same && (same.value !== pack.value || same.eql !== pack.eql || pack.provisional))
-    return `the cumulative reading of this window stands in pack ${same.aepId}, and is signed again only if that becomes void`
+    return `the reading of this window stands in pack ${same.aepId}, and is signed again only if a dispute makes that void`
   if (cover.interimSeconds === undefined) return undefined
   const later = await findLaterReading(registry, cover, pack)
   return later && `the later cumulative reading until ${formatUtcSeconds(later.to)} stands in pack ${later.aepId}`
 }
 
-/** Returns why a pack of a cumulative reading is out of order. It is in order if any sold cover still needs it. */
+/** Returns why a pack is out of order. It is in order if any sold cover still needs it, or if none is paid on it. */
 export async function explainOutOfOrder(
   registry: Anchors,
   pack: FeedWindow & Statement,
   sold: readonly SoldWindow[],
 ): Promise<string | undefined> {
-  const buyers = sold.filter(cover => paysOn(cover, pack))
-  if (buyers.every(({ interimSeconds }) => interimSeconds === undefined)) return undefined
   const isOwed = (cover: SoldWindow) => !cover.isStandby && isAccepted(cover, pack)
-  let reason: string | undefined
-  for (const cover of buyers.filter(one => one.interimSeconds !== undefined || isOwed(one))) {
-    reason = await explainUnneeded(registry, cover, pack)
-    if (reason === undefined) break
+  let objection: string | undefined
+  for (const cover of sold.filter(one => paysOn(one, pack))) {
+    const reason = await explainUnneeded(registry, cover, pack)
+    if (reason === undefined && (cover.interimSeconds !== undefined || isOwed(cover))) return undefined
+    objection ??= reason
   }
-  return reason
+  return objection
 }
