@@ -5,6 +5,7 @@ import { meetHostileSeat } from '../engine/seats.ts'
 import { passTime } from '../engine/time.ts'
 import { has, YEARS } from '../engine/troubles.ts'
 import { auditGrantsAndBonds, auditPhones, auditReport, auditTreasuries } from './audit.ts'
+import { meetCertificates, renewCertificates } from './certificates.ts'
 import { auditComplaint, hearComplaint } from './complaint.ts'
 import { breakGauges, repairGauges } from './gauges.ts'
 import { meetMembers, voteAfterSales } from './members.ts'
@@ -25,6 +26,7 @@ const SEASON: Record<string, (world: City, year: number) => unknown> = {
   'open the sale': openSale,
   sell: sellCovers,
   cede: voteAfterSales,
+  'lose a certificate': meetCertificates,
   'lose gauges': breakGauges,
   warn: warnOfFlood,
   'pay for the flood': (world, year) => payForFlood(world, year, true),
@@ -32,6 +34,7 @@ const SEASON: Record<string, (world: City, year: number) => unknown> = {
   'pay for late readings': (world, year) => payForFlood(world, year, false),
   'give notice': giveNotice,
   close: closeSeason,
+  'renew the certificates': renewCertificates,
   'compare the warnings': auditWarnings,
   "compare the households' money": auditPhones,
   'compare the treasuries': auditTreasuries,

@@ -24,6 +24,8 @@ export const KINDS = [
   ...FIELD_KINDS,
   ...MEMBER_KINDS,
   ...VOTE_KINDS,
+  'certificate-expires',
+  'stranger-links',
   'sleeping-mayor',
   'hostile-clerk',
   'lost-resident',
@@ -39,7 +41,8 @@ type Kind = (typeof KINDS)[number]
 
 const ALTERNATIVES: readonly (readonly Kind[])[] = [
   MEMBER_KINDS,
-  VOTE_KINDS,
+  // After a failed vote, the seats could not decide on a certificate before the flood.
+  [...VOTE_KINDS, 'certificate-expires'],
   ['lost-reviewer', 'hostile-reviewer'],
   ['silent-panel', 'silent-arbiter'],
   ['silent-panel', 'hostile-arbiter'],

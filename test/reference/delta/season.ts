@@ -19,12 +19,13 @@ import { type City, RAILS, type Rail } from './world.ts'
 export const LAST_PHASE = 2
 
 /** In the second year, the city has a second offer behind its dyke. */
+export const listCoverIds = (world: City, rail: Rail, year: number): bigint[] =>
+  (rail === 'city' && year > YEARS[0] ? [2n, 3n] : [2n]).map(n => BigInt(findPlan(world, rail).pools.flood) + n)
+
 export function readCovers(world: City, rail: Rail, year: number) {
   const { network } = world
   const pools = { address: network.read('manifest.json').contracts.CoverPools, abi: coverPoolsAbi }
-  const ids = (rail === 'city' && year > YEARS[0] ? [2n, 3n] : [2n]).map(
-    n => BigInt(findPlan(world, rail).pools.flood) + n,
-  )
+  const ids = listCoverIds(world, rail, year)
   return Promise.all(
     ids.map(id => network.chain.client.readContract({ ...pools, functionName: 'coverOf', args: [id] })),
   )
