@@ -5,6 +5,7 @@ import { findModels, findModelsToDisable } from '@nexus/governance/rail/models'
 import { feedSpecSchema } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
+import { withCommandWords } from '../../../../services/cli/src/shared/remedies.ts'
 import { listOtherDatasets } from '../../../../services/cover/src/playbooks/feed-signals.ts'
 import { loadPlaybooks } from '../../../../services/cover/src/playbooks/load.ts'
 import { type StaticHost, staticHost } from '../../../support/static-host.ts'
@@ -100,8 +101,8 @@ describe('sector packs and the registry (long)', () => {
 
   it('a sector is enabled by its name, once the command that its refusal names has run', async () => {
     for (const sector of ['flood', 'energy']) {
-      const [, command = '', model = ''] =
-        /`nexus (.* (\S+))`/.exec(await problemOf(findModels(network(), sector))) ?? []
+      const advice = await findModels(network(), sector).catch(error => withCommandWords(error).message)
+      const [, command = '', model = ''] = /`nexus (.* (\S+))`/.exec(advice) ?? []
       const { componentId } = (await world.act(author, ...command.split(' '))).json().effects
       await certify(model, '2028-12-31')
       expect(await findModels(network(), sector)).to.deep.equal([componentId])
