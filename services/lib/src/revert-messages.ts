@@ -206,7 +206,7 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Account ${caller} is neither the publisher nor the maintainer of this component.`,
   Registry_NotPublisher: (_, caller) => `Account ${caller} is not the publisher of this component.`,
   Registry_UrgentTooSoon: (_, nextAt) =>
-    `This component had an urgent suspension recently. The next one is possible from ${at(nextAt)}.`,
+    `This component had an urgent suspension recently. The next one is possible from ${at(nextAt)}. Until then, open a case, which can suspend it too.`,
   Registry_VersionNotAbove: (given, latest) =>
     `Version ${version(given)} is not above the latest version, ${version(latest)}. Choose a higher one.`,
   Registry_WrongStatus: (_, status) =>

@@ -244,8 +244,10 @@ async function historyOf(chain: ChainReader, componentId: Hex): Promise<Componen
   const { client, manifest } = chain
   const timeOf = blockTimes(chain)
   const logs = await readEvents(client, {
-    ...{ address: registryAt(manifest, 'component'), abi: [...componentRegistryAbi, ...cappingRegistryAbi] },
-    ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
+    address: registryAt(manifest, 'component'),
+    abi: [...componentRegistryAbi, ...cappingRegistryAbi],
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
   } as const)
   const own = logs.filter(({ args }) => 'componentId' in args && args.componentId === componentId)
   return Promise.all(

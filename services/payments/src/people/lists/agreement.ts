@@ -15,9 +15,9 @@ function otherCurrency(where: string, codes: readonly string[], { currency }: Te
   const found = codes.length > 2 ? `a currency such as ${code}` : codes.join(' or ')
   return new Refusal(
     'other-currency',
-    `${where} says ${found}, but the payments would be in ${currency}. Nothing was imported${more ? `${more}. If not, convert them` : ': convert the amounts'}`,
+    `${where} says ${found}, but the payments would be in ${currency}. Nothing was imported${more ? `${more}. If not, convert them` : ': convert each amount that is in another currency'}`,
     { line, found: codes.join(' '), currency },
-    { remedies: [{ name: 'market', value: 'currency', isAlternative: true }] },
+    { remedies: [{ name: 'market', value: 'currency', when: `all amounts are in ${found}` }] },
   )
 }
 

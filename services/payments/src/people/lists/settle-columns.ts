@@ -116,7 +116,8 @@ function findDoubt(text: string, header: Header, template: Template, amount: str
     const why =
       first === 'person' ? '. Give each person an ID that never changes: it keeps anybody from being paid twice' : ''
     const message = `no column of the ${missing.map(wordOf).join(', ')}`
-    const advice = `: call it "${usualHeader(first)}" in the header${why}`
+    const headers = missing.map(column => `"${usualHeader(column)}"`).join(', ')
+    const advice = `: call ${missing.length > 1 ? 'them' : 'it'} ${headers} in the header${why}`
     return { code: 'no-column', columns: missing, message, advice, remedies }
   }
   const which = (column: Column, message: string, ...remedies: Remedy[]): Doubt => ({
