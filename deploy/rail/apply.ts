@@ -56,6 +56,8 @@ export interface RailApplyOptions {
   say(line: string): void
   /** Gives payees their covers although operators will not measure them. */
   allowUnmeasured?: boolean | undefined
+  /** Puts the remedies of a refused change into the words of the caller's face. */
+  reword?(error: unknown): unknown
   /** Asked once, if there is something to do. */
   confirm(plan: RailPlan): Promise<boolean>
 }
@@ -66,7 +68,10 @@ const proposeDue: RailStep = async world => (await planVotes(world, await planSt
  * Does all that one key can do now. A change that is refused stops no other.
  * @throws NexusError `run-in-progress`, and whatever `planRail` refuses
  */
-export const applyRail = (deps: RailDeps, { fileName, account, say, confirm, allowUnmeasured }: RailApplyOptions) =>
+export const applyRail = (
+  deps: RailDeps,
+  { fileName, account, say, confirm, allowUnmeasured, reword = error => error }: RailApplyOptions,
+) =>
   withApplyLock(fileName, async () => {
     const { network } = deps
     const input = await readInput(deps, fileName, account.address)
@@ -91,7 +96,7 @@ export const applyRail = (deps: RailDeps, { fileName, account, say, confirm, all
           change.run({ network, account, abi: eventsAndErrorsAbi, say, allowUnmeasured }),
         ).then(
           () => made.push(change.text),
-          error => refused.push(`cannot ${change.text}: ${refusalText(error)}`),
+          error => refused.push(`cannot ${change.text}: ${refusalText(reword(error))}`),
         )
       return made
     }

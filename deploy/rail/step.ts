@@ -7,7 +7,8 @@ import type { Call } from '@nexus/governance/call'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import type { PlannedRail } from '@nexus/governance/rail/actions/limits'
 import { planAction } from '@nexus/governance/rail/actions/plan'
-import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/refusal'
 import type { Hex } from 'viem'
 import { planFile } from '../engine/files.ts'
 import { toJson } from '../engine/folder.ts'
@@ -53,11 +54,10 @@ export const shownPath = ({ fileName }: RailWorld, name: string): string => path
 export const planCallsFile = ({ folder }: RailWorld, name: string, calls: readonly Call[]): RailChange[] =>
   planFile(folder, name, toJson(calls))
 
-/** Names the flag in a refusal of an unmeasured cover. A store that gives no answer then stops no other change. */
+/** A store that gives no answer refuses an unmeasured cover like any other cause, and stops no other change. */
 export function refuseUnmeasured(error: unknown): never {
-  if (!(error instanceof NexusError) || error.details['override'] !== 'allowUnmeasured') throw error
-  const message = `${error.message}. To go on although it may never pay, add --allow-unmeasured`
-  throw inputError(error.code, message, error.details, error)
+  if (!(error instanceof Refusal) || error.details['override'] !== 'allowUnmeasured') throw error
+  throw new Refusal(error.code, error.reason, error.details, { remedies: error.remedies, cause: error })
 }
 
 /** A failed request, or a bug, is no refusal: it is thrown again. */

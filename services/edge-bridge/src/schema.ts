@@ -1,6 +1,6 @@
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { droppedMigration } from './clock/dropped.ts'
-import { fileStatesMigration, filesMigration, takenRowsMigration } from './files/states.ts'
+import { fileStatesMigration, filesMigration, takenRowsMigration, unitStepMigration } from './files/states.ts'
 import { lastValuesMigration } from './files/unit-steps.ts'
 import { heldMigration, heldUntilMigration } from './held.ts'
 import { backlogsMigration } from './lorawan/backlog.ts'
@@ -52,4 +52,5 @@ export const schema = [
   rawTimesMigration,
   droppedMigration,
   backlogsMigration,
+  unitStepMigration,
 ]

@@ -163,6 +163,7 @@ describe("the numbers of a network's own feed", () => {
       return {
         job: { ...named, feed, window, repeats: { dueAt: window.to } },
         report: { ...named, ...window, outcome, waitingFor },
+        isOutOfRange: outcome.kind === 'no-index',
       }
     }
     const raise = watchJobs(catalogue)

@@ -13,6 +13,7 @@ import { readJson } from '../shared/files.ts'
 import type { lookOptions } from '../shared/look.ts'
 import { type CommandNetwork, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
+import { withCommandWords } from '../shared/remedies.ts'
 import { signerOf } from '../shared/signer.ts'
 import { confirmAndExecute, type writeOptions } from '../shared/transact.ts'
 import { charterDeps } from './charter.ts'
@@ -118,6 +119,7 @@ export async function runApply(
     say,
     confirm,
     allowUnmeasured: input.allowUnmeasured,
+    reword: withCommandWords,
   })
   emit(input.json === true, { done, refused, left }, () =>
     planText(network, { ...left, warnings: left.warnings.filter(text => !shown.includes(text)) }, done, names),

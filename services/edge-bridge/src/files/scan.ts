@@ -55,7 +55,7 @@ export async function scanFolder(store: Store, config: FolderConfig, now: number
     if (file.modifiedMs === modifiedMs && file.mapping === mapping && file.clock && !isDue) continue
     file.clock ??= clock
     hasOtherValues ||= file.mapping !== null && !file.mapping.startsWith(ofValues)
-    changed.push(Object.assign(file, { modifiedMs, mapping, retryAt: null, problem: null }))
+    changed.push(Object.assign(file, { modifiedMs, mapping, retryAt: null, problem: null, hasUnitStep: 0 }))
     try {
       const { table, isWhole } = await tableIn(name, Date.now() - modifiedMs <= WRITING_MS)
       if (!isWhole) file.modifiedMs = 0 // look again

@@ -20,6 +20,11 @@ export const takenRowsMigration = `
   ALTER TABLE files ADD COLUMN clock TEXT;
   ALTER TABLE files ADD COLUMN checksums TEXT`
 
+/** Earlier releases told such a file only by these words. */
+export const unitStepMigration = `
+  ALTER TABLE files ADD COLUMN hasUnitStep INTEGER NOT NULL DEFAULT 0;
+  UPDATE files SET hasUnitStep = 1 WHERE problem LIKE '%If the unit has changed, move the older files away%'`
+
 /** Times are unix seconds. */
 export interface FileState {
   path: string
@@ -36,6 +41,8 @@ export interface FileState {
   retryAt: number | null
   /** Why it, or some of its rows, are set aside. */
   problem: string | null
+  /** It is 1 while the file is set aside because its unit seems to have changed. */
+  hasUnitStep: 0 | 1
   /** JSON: the settings by which `until` was dated. */
   clock?: string | null
   /** JSON: of each metric's values up to `until`. */
@@ -52,6 +59,7 @@ export const stateOf = (store: Store, file: string): FileState =>
     interval: null,
     retryAt: null,
     problem: null,
+    hasUnitStep: 0,
   }
 
 export function saveState(store: Store, state: FileState): void {
@@ -66,9 +74,10 @@ export function saveState(store: Store, state: FileState): void {
     problem,
     clock = null,
     checksums = null,
+    hasUnitStep,
   } = state
-  const insert = 'INSERT OR REPLACE INTO files VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)'
-  store.run(insert, file, modifiedMs, until, mapping, since, interval, retryAt, problem, clock, checksums)
+  const insert = 'INSERT OR REPLACE INTO files VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)'
+  store.run(insert, file, modifiedMs, until, mapping, since, interval, retryAt, problem, clock, checksums, hasUnitStep)
 }
 
 /** With old workbooks, which are not read: their owner must hear of it. */

@@ -27,7 +27,6 @@ const NEAR_DEGREES = 5
 const CALM_SHARE = 0.25
 export const NEXT_ROWS = 3
 const RETRY_SECONDS = 600
-const ADVICE = 'If the unit has changed, move the older files away and import with --unit'
 
 export const showsUnitSteps = (metric: Metric): boolean => MIN_STEP[metric] !== undefined
 
@@ -38,7 +37,7 @@ export function withoutUnitSteps<Read extends { file: FileState; series: LongSer
 ): { fitting: Read[]; lastValues: LastValues } {
   const lastValues: LastValues = new Map()
   const unfit = new Set<FileState>()
-  let doubted = states.find(({ problem }) => problem?.includes(ADVICE))
+  let doubted = states.find(({ hasUnitStep }) => hasUnitStep)
   const endOf = ({ series }: Read) => Math.max(0, ...series.map(({ cells }) => cells.at(-1)?.at ?? 0))
   for (const { file, series } of reads.toSorted((a, b) => endOf(a) - endOf(b))) {
     const columns = series.flatMap(({ name, config, cells }) => {
@@ -62,7 +61,8 @@ export function withoutUnitSteps<Read extends { file: FileState; series: LongSer
       unfit.add(file)
     } else if (changed) {
       const { name, other, config } = changed
-      file.problem = `the file is set aside: "${name}" names no unit, and continues the earlier values only if it is in ${other}. ${ADVICE}. If it is still "${config.unit}", remove "watchUnit" of ${config.metric} from bridge.json`
+      file.problem = `the file is set aside: "${name}" names no unit, and continues the earlier values only if it is in ${other}. If the unit has changed, move the older files away and import with --unit. If it is still "${config.unit}", remove "watchUnit" of ${config.metric} from bridge.json`
+      file.hasUnitStep = 1
       doubted = file
       unfit.add(file)
     } else for (const { key, end } of columns) lastValues.set(key, end)

@@ -5,7 +5,6 @@ import type { Log } from '@nexus/runtime/service/log'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { expectedWaitSeconds, sourceDelaySeconds } from '../packs/source-delay.ts'
-import { isOutOfRange } from '../scope/feeds/range.ts'
 import { SPARE_SECONDS } from '../scope/repeats.ts'
 import type { Job } from './config.ts'
 import type { Correction } from './corrections.ts'
@@ -21,7 +20,7 @@ const LATE_SECONDS = 86_400
 export interface PassState {
   /** By the chain's clock. */
   now: number
-  jobs: readonly { job: Job; report: JobReport }[]
+  jobs: readonly { job: Job; report: JobReport; isOutOfRange?: boolean }[]
   skipped: readonly Skipped[]
   corrections: readonly Correction[]
   /** The tokens that matter. Anyone can sell covers in a token of their own, and nobody is woken for those. */
@@ -36,9 +35,6 @@ const isSuperseded = ({ repeats, feedId, window }: Job, jobs: PassState['jobs'])
 /** A feed begins with a period that ended before it existed. If that work never ends, the next period is late. */
 const isStarting = ({ repeats }: Job, { outcome }: JobReport): boolean =>
   repeats?.isFirst === true && ['queued', 'standby', 'sealed'].includes(outcome.kind)
-
-const findOutOfRange = ({ outcome, waitingFor }: JobReport): string | undefined =>
-  outcome.kind === 'anchored' ? undefined : waitingFor?.find(isOutOfRange)
 
 /** Raises an alarm for each sold cover that will not be measured, each window that should have evidence by now, and each corrected source. */
 export function watchJobs(catalogue: Catalogue, log?: Log): (chains: readonly PassState[]) => void {
@@ -68,7 +64,7 @@ export function watchJobs(catalogue: Catalogue, log?: Log): (chains: readonly Pa
       .filter(
         ({ job, report }) => report.outcome.kind !== 'anchored' && now - job.window.to >= lateAfterSeconds(job, report),
       )
-      .filter(({ job, report }) => !isSuperseded(job, jobs) && !isStarting(job, report) && !findOutOfRange(report))
+      .filter(({ job, report, isOutOfRange }) => !isSuperseded(job, jobs) && !isStarting(job, report) && !isOutOfRange)
       .sort((a, b) => b.job.window.to - a.job.window.to)
       .map(({ report: { name, to, outcome, waitingFor = [STATES[outcome.kind]] } }) => ({
         subject: name,
@@ -77,10 +73,10 @@ export function watchJobs(catalogue: Catalogue, log?: Log): (chains: readonly Pa
 
   /** One alarm for each feed, about its newest period. Waiting does not help, so it is raised at once. */
   const outOfRangeIn = ({ jobs }: PassState) =>
-    jobs.toReversed().flatMap(({ job, report }) => {
-      const reason = findOutOfRange(report)
-      return reason && !isSuperseded(job, jobs) ? { subject: job.feedId, message: `${job.name}: ${reason}` } : []
-    })
+    jobs
+      .filter(({ job, isOutOfRange }) => isOutOfRange && !isSuperseded(job, jobs))
+      .map(({ job, report }) => ({ subject: job.feedId, message: `${job.name}: ${report.waitingFor?.join('; ')}` }))
+      .reverse()
 
   return chains => {
     setOutOfRange(chains.flatMap(outOfRangeIn))

@@ -315,7 +315,11 @@ function assemble(
       ...(covers && { covers }),
       deps: {
         ...shared,
-        ...{ state, registry, others, produce, recheck },
+        state,
+        registry,
+        others,
+        produce,
+        recheck,
         readCap: createCapReader({ chain, registry, unpaid: covers?.unpaid }, settings),
         log: deps.log ?? createLog(all.length > 1 ? `observatory on chain ${chainId}` : 'observatory', config.logLevel),
         config: { ...config, relayers },
@@ -572,7 +576,12 @@ export async function startObservatory(
         last.set(chain, withChain(config, chain, done))
         passes.set(chain, {
           now: chain.registry.head()?.timestamp ?? 0,
-          jobs: chain.jobs.flatMap((job, n) => (done[n] ? { job, report: done[n] } : [])),
+          jobs: chain.jobs.flatMap((job, n) => {
+            const report = done[n]
+            const isOutOfRange =
+              report?.outcome.kind === 'no-index' && chain.deps.state.job(job).state === 'out-of-range'
+            return report ? { job, report, isOutOfRange } : []
+          }),
           skipped: chain.skipped,
           corrections: await findCorrections(chain.jobs),
           assets: chain.assets,

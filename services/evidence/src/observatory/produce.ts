@@ -63,9 +63,9 @@ export type Produced =
   | { kind: 'aep'; pack: Pack; zip: Uint8Array; result: IndexResult }
   /**
    * The data do not give an index that can be sealed: nothing is sent. `waitingFor` says what may still change it, one sentence a
-   * reason.
+   * reason. With `isOutOfRange`, there is a value, which the feed's decimals cannot carry.
    */
-  | { kind: 'no-index'; result: IndexResult; waitingFor?: readonly string[] }
+  | { kind: 'no-index'; result: IndexResult; waitingFor?: readonly string[]; isOutOfRange?: true }
 
 /**
  * The way of a reading up to its seal: source → observations → index → evidence pack.
@@ -85,7 +85,7 @@ export async function produceAep(input: ProduceInput): Promise<Produced> {
   if (waitingFor.length > 0) return { kind: 'no-index', result, waitingFor }
   if (result.index.scaled === null) return { kind: 'no-index', result }
   const outOfRange = input.checksRange && (await explainOutOfRange(feed, computed, one => compute(one, window, inputs)))
-  if (outOfRange) return { kind: 'no-index', result, waitingFor: [outOfRange] }
+  if (outOfRange) return { kind: 'no-index', result, waitingFor: [outOfRange], isOutOfRange: true }
   const pack = buildPack({
     feed,
     window,

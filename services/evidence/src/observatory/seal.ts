@@ -12,7 +12,6 @@ import { isMedianResult, MEDIAN } from '../packs/median.ts'
 import { retryAfterMs } from '../packs/retry-after.ts'
 import { describeCap } from '../recall/caps.ts'
 import { isInReach, latestAmong, slotOf } from '../relayer/sequences.ts'
-import { isOutOfRange } from '../scope/feeds/range.ts'
 import { commonSequence, type SealedPack } from './chains.ts'
 import type { Job } from './config.ts'
 import { DAILY_RETRIES } from './daily-publisher.ts'
@@ -116,7 +115,7 @@ export async function seal(
 ): Promise<Hex | JobOutcome> {
   const { state, registry, others, clock } = deps
   if (record.nextAttemptAtMs > clock.nowMs())
-    return record.state === 'no-index' ? { kind: 'no-index' } : { kind: 'postponed' }
+    return { kind: record.state === 'no-index' || record.state === 'out-of-range' ? 'no-index' : 'postponed' }
   if (state.isFeedBusy(job)) return { kind: 'queued' }
   // Operators may have signed the pack that it sealed before, so it finishes that job.
   const turn = record.state === 'sealed' ? 'seal' : (deps.turns?.of(job, clock.nowMs()) ?? 'seal')
@@ -182,14 +181,15 @@ async function sealUnder(
   }
   const newsMs = Math.max(retryMs, deps.isDaily?.(job) ? DAILY_RETRIES * config.sourceRetryMs : 0)
   if (produced.kind === 'no-index') {
-    const { waitingFor = [], result } = produced
+    const { waitingFor = [], result, isOutOfRange } = produced
     const stated = waitingFor.length > 0 ? waitingFor : [`the data give no index: ${result.quality.flags.join(', ')}`]
     const isApart = isMedianResult(result) && result.waitingFor.length > 0
     const reasons =
-      job.repeats && !isApart && !stated.some(isOutOfRange)
+      job.repeats && !isApart && !isOutOfRange
         ? ['the source has no final value for this period, or one beyond its bounds, or a code for a missing value']
         : stated
-    state.postpone(job, 'no-index', nowMs + Math.max(newsMs, job.season ? INTERIM_RETRIES * retryMs : 0), reasons)
+    const untilMs = nowMs + Math.max(newsMs, job.season ? INTERIM_RETRIES * retryMs : 0)
+    state.postpone(job, isOutOfRange ? 'out-of-range' : 'no-index', untilMs, reasons)
     log.warn({ job: job.name, flags: result.quality.flags, waitingFor: reasons }, 'nothing is sealed or sent')
     return { kind: 'no-index' }
   }

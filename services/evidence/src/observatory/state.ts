@@ -9,9 +9,9 @@ import type { Job } from './config.ts'
 /**
  * `waiting` → `sealed` → `anchored` → `final`. `waiting` → `no-index` → `sealed` when the data come later. `sealed` → `sealed` when the pack was
  * not anchored in time, or its sequence went to another one; `anchored` → `sealed` when a dispute has voided the anchor; `final` → `anchored`
- * when a proof has.
+ * when a proof has. `out-of-range` is `no-index` for a value that the feed's decimals cannot carry.
  */
-export type JobState = 'waiting' | 'no-index' | 'sealed' | 'anchored' | 'final'
+export type JobState = 'waiting' | 'no-index' | 'out-of-range' | 'sealed' | 'anchored' | 'final'
 
 export interface JobRecord {
   state: JobState
@@ -73,7 +73,12 @@ export interface State {
   /** The pack is the job's from now on, to be delivered to these relayers; durable together. */
   seal(key: JobKey, pack: { aepId: Hex; sequence: number }, relayers: readonly string[], nowMs: number): void
   /** A job whose window is anchored keeps its state. */
-  postpone(key: JobKey, state: 'waiting' | 'no-index', untilMs: number, waitingFor?: readonly string[]): void
+  postpone(
+    key: JobKey,
+    state: 'waiting' | 'no-index' | 'out-of-range',
+    untilMs: number,
+    waitingFor?: readonly string[],
+  ): void
   /** The sealed pack of a job was compared with the source, and will be again. */
   compareAgain(key: JobKey, atMs: number): void
   /** The window is anchored: no more is to be delivered, and the feed is free for its next window. */

@@ -32,16 +32,19 @@ export function terminalProgress(out: Terminal, now: () => number = () => perfor
     async step(title, work) {
       const began = now()
       let detail = ''
+      let waiting = ''
       let frame = 0
-      const draw = () => out.write(`\r\u001b[K  ${spinner[frame++ % spinner.length]} ${title} ${faint(detail)}`)
+      const draw = () =>
+        out.write(`\r\u001b[K  ${spinner[frame++ % spinner.length]} ${title} ${faint(detail || waiting)}`)
       const timer = live ? setInterval(draw, 100) : undefined
       const end = (mark: string) => {
         clearInterval(timer)
         if (live) out.write('\r\u001b[K')
-        out.write(`  ${mark} ${title}${detail ? ` — ${detail}` : ''} ${faint(took(began))}\n`)
+        const said = detail || waiting
+        out.write(`  ${mark} ${title}${said ? ` — ${said}` : ''} ${faint(took(began))}\n`)
       }
       const wait = (what: string) => {
-        if (live) detail ||= `waiting for ${what}`
+        if (live) waiting ||= `waiting for ${what}`
         else out.write(`    waiting for ${what}\n`)
       }
       try {
@@ -50,7 +53,7 @@ export function terminalProgress(out: Terminal, now: () => number = () => perfor
             detail = text
           }),
         )
-        if (detail.startsWith('waiting for ')) detail = ''
+        waiting = ''
         end(good('✓'))
         return result
       } catch (error) {

@@ -13,6 +13,9 @@ import type { createFunds } from './funds.ts'
 import { finalRefusal } from './refusals.ts'
 import { SET_ASIDE, type SenderDeps } from './types.ts'
 
+/** This stands in the place of an error's name. The sender stores it, so it keeps its words. */
+export const EMPTY_REVERT = 'reverted without a reason'
+
 /** `Evidence_AlreadyAnchored(0x…)` from what a contract gave back. */
 export function describeRevert(data: Hex, errors: Abi): string {
   try {
@@ -22,7 +25,7 @@ export function describeRevert(data: Hex, errors: Abi): string {
     const texts = args.map((arg, n) => (typeof arg === 'bigint' && isId(n) ? toHex(arg, { size: 32 }) : String(arg)))
     return `${errorName}(${texts.join(', ')})`
   } catch {
-    return data === '0x' ? 'reverted without a reason' : `reverted with ${data}`
+    return data === '0x' ? EMPTY_REVERT : `reverted with ${data}`
   }
 }
 

@@ -24,8 +24,6 @@ export const ROUNDED_EDITION = `, rounded to ${DEFAULT_DECIMALS} decimals`
 export const roundsToZero = ({ decimals, datasetVersion }: FeedSpec): boolean =>
   decimals !== DEFAULT_DECIMALS || datasetVersion.includes(ROUNDED_EDITION)
 
-const OUT_OF_RANGE = 'its value is not signed'
-
 export const stepOf = (decimals: number): bigint => 10n ** BigInt(EXACT_DECIMALS - decimals)
 export const largestOf = (decimals: number): bigint => MAX_SCALED * stepOf(decimals)
 export const sizeText = (size: bigint): string => trimDecimal(unscaleDecimal(size, EXACT_DECIMALS))
@@ -74,7 +72,7 @@ export async function explainOutOfRange(
   const hasFactor = Object.keys(feed.source.options).some(name => name.endsWith('.factor'))
   const has = `the feed's ${decimalsText(feed.decimals)}`
   const explain = (size: bigint, problem: string) =>
-    `${OUT_OF_RANGE}: ${problem}. Add a feed under another name, with ${adviseScale(size, size, hasFactor)}`
+    `its value is not signed: ${problem}. Add a feed under another name, with ${adviseScale(size, size, hasFactor)}`
   const size = sizeOf(BigInt(scaled)) * stepOf(feed.decimals)
   if (size > largestOf(feed.decimals))
     return explain(size, `${trimDecimal(unscaleDecimal(BigInt(scaled), feed.decimals))} is too large for ${has}`)
@@ -82,8 +80,6 @@ export async function explainOutOfRange(
   const exact = await measureSmall(feed, computed, recompute)
   return exact === 0n ? undefined : explain(exact, `a size of ${sizeText(exact)} would round to 0 with ${has}`)
 }
-
-export const isOutOfRange = (reason: string): boolean => reason.startsWith(OUT_OF_RANGE)
 
 /** The size of a value that rounds to 0. The model prints nine decimals at most, so it measures a billion times the value. */
 async function measureSmall(

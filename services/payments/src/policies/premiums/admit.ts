@@ -24,10 +24,6 @@ const GAS_PER_SALE = 400_000n
 const BYTES_PER_SALE = 1_000
 /** After this long she no longer expects the request, and the rate is old. */
 const EXPIRY_MS = 86_400_000
-const RESERVED = 'others were asked for the rest of the offer'
-/** Reasons with this beginning raise an alarm at once. */
-export const LACKS = 'the seller lacks'
-export const LACKS_GAS = `${LACKS} gas`
 /** A request expires after `requestMs`, also in our own queue. So a list's members are admitted so many at a time, while fewer wait. */
 const MAX_QUEUED = 1_000
 const NEW = "state = 'new' AND cover = ?"
@@ -84,15 +80,16 @@ export async function admitSales(deps: SellerDeps, cover: Hex, maxQueued = MAX_Q
       0n,
     )
 
-  const whyWait = (sale: Sale): string | null => {
-    if (standsStill(chain)) return 'the chain stands still'
-    if (!fees) return 'gas costs more than transactions.mostGweiPerGas'
+  const whyWait = (sale: Sale): Pick<Sale, 'reason' | 'lack'> | null => {
+    if (standsStill(chain)) return { reason: 'the chain stands still' }
+    if (!fees) return { reason: 'gas costs more than transactions.mostGweiPerGas' }
     if (ether < purchasesWith(sale) * (gasPerSale * fees.feePerGas + l1Fee))
-      return `${LACKS_GAS}: ${account} has only ${formatNative(ether, chainId)}`
+      return { lack: 'gas', reason: `the seller lacks gas: ${account} has only ${formatNative(ether, chainId)}` }
     if (tokens < priceAssets + sale.priceAssets)
-      return `${LACKS} tokens: ${account} has only ${amountText(tokens, asset)}`
-    if (!isApproved) return 'the token is being approved'
-    return isTaken(sumAssets + sale.sumAssets) ? RESERVED : null
+      return { lack: 'tokens', reason: `the seller lacks tokens: ${account} has only ${amountText(tokens, asset)}` }
+    if (!isApproved) return { reason: 'the token is being approved' }
+    if (!isTaken(sumAssets + sale.sumAssets)) return null
+    return { lack: 'capacity', reason: 'others were asked for the rest of the offer' }
   }
 
   const nowMs = clock.nowMs()
@@ -119,7 +116,7 @@ export async function admitSales(deps: SellerDeps, cover: Hex, maxQueued = MAX_Q
       let change: Change = { state: sale.payer ? 'paid' : 'asked' }
       const objection = wait === null ? (whyBuyerLeft(deps, sale) ?? end) : null
       if (objection) change = { state: 'declined', reason: objection.problem, cause: objection.reason, dueMs: null }
-      else if (wait !== null) change = { reason: wait, dueMs: nowMs + config.confirmMs }
+      else if (wait !== null) change = { ...wait, dueMs: nowMs + config.confirmMs }
       else {
         room -= listed
         buyers.set(...countWith(sale))
@@ -132,6 +129,6 @@ export async function admitSales(deps: SellerDeps, cover: Hex, maxQueued = MAX_Q
     deps.seals?.noteDeclined(declined)
   })
   // Nothing on chain holds the rest for those who have paid, and the others should not wait a day for their refusal.
-  if (store.get("SELECT id FROM sales WHERE state = 'new' AND cover = ? AND reason = ? LIMIT 1", cover, RESERVED))
+  if (store.get(`SELECT id FROM sales WHERE ${NEW} AND lack = 'capacity' LIMIT 1`, cover))
     for (const other of new Set(ofPool.map(sale => sale.cover))) closeBatch(deps, other)
 }

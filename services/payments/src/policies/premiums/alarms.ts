@@ -1,5 +1,4 @@
 import { setAlarm } from '@nexus/runtime/alarms/alarms'
-import { LACKS, LACKS_GAS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { AWAITS_BATCH, type Sale } from './sale-types.ts'
 import { findSales } from './sales.ts'
@@ -27,8 +26,8 @@ export function watchSales(deps: Pick<SellerDeps, 'store' | 'clock' | 'config' |
     clock.nowMs() - config.lateMs,
   )
   setAlarm(deps, 'premiums-late', late && `sales wait too long: ${late}`)
-  const [unfunded] = findSales(store, "state IN ('new', 'paid') AND dueMs >= 0 AND reason LIKE ? LIMIT 1", `${LACKS}%`)
-  const causedBy = unfunded?.reason.startsWith(LACKS_GAS) ? ['no-ether', 'gas-low'] : []
+  const [unfunded] = findSales(store, "state IN ('new', 'paid') AND dueMs >= 0 AND lack IN ('gas', 'tokens') LIMIT 1")
+  const causedBy = unfunded?.lack === 'gas' ? ['no-ether', 'gas-low'] : []
   setAlarm(deps, 'premiums-unfunded', unfunded ? `sales wait, because ${unfunded.reason}` : null, causedBy)
   const unclear = nameSales(store, "state = 'unclear'")
   setAlarm(deps, 'premiums-unclear', unclear && `sales need a person: ${unclear}`)

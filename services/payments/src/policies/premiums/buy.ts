@@ -6,7 +6,6 @@ import { prepareLateCheck } from '../late.ts'
 import { whyBuyerLeft } from '../membership.ts'
 import type { Objection } from '../reasons.ts'
 import { buySingleCovers, takeSingleSales } from '../single-orders/single-covers.ts'
-import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
 import { takeClosedBatches } from './groups/closing.ts'
@@ -75,7 +74,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
       else if (paused !== null) changeSale(store, sale, { reason: paused, sinceMs: nowMs, dueMs }, nowMs)
       else if (refund) changeSale(store, sale, { state, reason: refund.problem, cause: refund.reason }, nowMs)
       else if (sale.priceAssets > tokens)
-        changeSale(store, sale, { reason: `${LACKS} tokens in ${account}`, dueMs }, nowMs)
+        changeSale(store, sale, { lack: 'tokens', reason: `the seller lacks tokens in ${account}`, dueMs }, nowMs)
       else if (sale.sumAssets > capacity) changeSale(store, sale, { dueMs }, nowMs)
       else {
         chosen.push(sale)

@@ -49,6 +49,8 @@ export interface Sale {
   state: SaleState
   /** Why it ended, or what it waits for. */
   reason: string
+  /** What the seller lacks, if that is why it waits. A new `reason` clears it. */
+  lack?: 'gas' | 'tokens' | 'capacity' | ''
   sinceMs: number
   /** When to look at it again; null for never. While `buying`: until when its transaction may be signed. */
   dueMs: number | null

@@ -59,7 +59,8 @@ function stampStep(sale: Sale, { state, paidAmount, reason = '' }: Change, atMs:
 export function changeSale(store: Store, sale: Sale, change: Change, nowMs: number): boolean {
   const { id, policy } = sale
   const { state = sale.state } = change
-  const write = (fields: Change) => updateRow(store, 'sales', { id, state: sale.state }, fields)
+  const write = (fields: Change) =>
+    updateRow(store, 'sales', { id, state: sale.state }, 'reason' in fields ? { lack: '', ...fields } : fields)
   if (state === sale.state) return write(change)
   const step = { reason: '', sinceMs: nowMs, dueMs: nowMs, heard: '', ...change }
   if (!policy) return write(step)

@@ -9,7 +9,7 @@ import { shillingsMigration } from './local-currency.ts'
 import { offersMigration } from './offers.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from './payees.ts'
 import { draftedRunsMigration, leftOutMigration } from './payouts.ts'
-import { outcomesMigration, policiesMigration, sealsMigration } from './policies.ts'
+import { lackMigration, outcomesMigration, policiesMigration, sealsMigration } from './policies.ts'
 import { replicaMigration } from './replica.ts'
 import { runsMigration } from './runs.ts'
 
@@ -40,4 +40,5 @@ export const bookMigrations: readonly string[] = [
   rowChangesMigration,
   importClocksMigration,
   aliasesMigration,
+  lackMigration,
 ]

@@ -58,3 +58,6 @@ export const sealsMigration = `
 /** Sales that were `bought`, or have `ended`. Only in the bridge's own store. */
 export const outcomesMigration = `
   CREATE TABLE sale_outcomes (sale TEXT NOT NULL, outcome TEXT NOT NULL, PRIMARY KEY (sale, outcome)) STRICT`
+
+/** The seller looks at each waiting sale again within minutes, and fills the column then. */
+export const lackMigration = "ALTER TABLE sales ADD COLUMN lack TEXT NOT NULL DEFAULT ''"

@@ -7,7 +7,7 @@ import { createGasScale, type GasScale } from '@nexus/runtime/gas/schedule'
 import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
 import type { Calls } from '@nexus/runtime/sender/calls'
 import { finalRefusal } from '@nexus/runtime/sender/refusals'
-import { describeRevert } from '@nexus/runtime/sender/signing'
+import { describeRevert, EMPTY_REVERT } from '@nexus/runtime/sender/signing'
 import type { Submit } from '@nexus/runtime/sender/submit'
 import type { Shard, Work } from '@nexus/runtime/service/shard'
 import { estimateTransaction } from '@nexus/runtime/transactions/estimate'
@@ -61,8 +61,9 @@ const MIN_RETRY_SECONDS = 60
 /** A step that has just become due counts as if it had waited this long. */
 const FIRST_SECONDS = 600
 
-/** A call within a multicall that runs out of gas reverts without a reason of its own. */
-const OUT_OF_GAS = /gas required exceeds|out of ?gas|^FailedCall|without a reason/i
+/** These are the words of endpoints, and OpenZeppelin's error for a call within a multicall that has run out of gas. */
+const OUT_OF_GAS = /gas required exceeds|out of ?gas|^FailedCall/i
+const mayLackGas = (reason: string): boolean => reason.includes(EMPTY_REVERT) || OUT_OF_GAS.test(reason)
 
 export type Queue = ReturnType<typeof openQueue>
 
@@ -231,7 +232,7 @@ export function openQueue(deps: QueueDeps) {
     statesOf: (kind: string, id: string) => stepsOf(kind, id).map(({ state }) => state),
     /** Whether a step needs more gas than the keeper, the endpoint or the chain allows. */
     isTooLarge: (kind: string, id: string): boolean =>
-      stepsOf(kind, id).some(({ state, reason }) => state === 'too-costly' || OUT_OF_GAS.test(reason ?? '')),
+      stepsOf(kind, id).some(({ state, reason }) => state === 'too-costly' || mayLackGas(reason ?? '')),
     hasReverted: (kind: string, id: string): boolean =>
       stepsOf(kind, id).some(({ key }) => calls.get(key)?.success === false),
     /** Why the steps of a task were not sent, if the queue knows. */
