@@ -142,7 +142,7 @@ describe('the pages on a slow network, or without any', () => {
   })
 
   it('store each file once, however often the page changes while that lasts', async () => {
-    await newPage()
+    await newPage({ serviceWorkers: 'block' })
     const stored: string[] = []
     const line = Promise.withResolvers<void>()
     await page.route('**/assets/*', async route => {

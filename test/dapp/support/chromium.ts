@@ -12,6 +12,10 @@ const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'googl
 /** The pages under test reach no other host than this one. */
 const ONLY_HERE = 'MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1'
 
+/** Playwright's block only pretends to register a worker, and each page would then fetch all its files again, to store them. */
+const REFUSE_WORKERS = `if (navigator.serviceWorker)
+  navigator.serviceWorker.register = () => Promise.reject(new DOMException('Service workers are off', 'SecurityError'))`
+
 /** Null where no Chromium is installed. */
 export async function launchChromium(): Promise<Browser | null> {
   const name = NAMES.find(one => spawnSync(one, ['--version'], { stdio: 'ignore' }).status === 0)
@@ -28,6 +32,7 @@ export async function launchChromium(): Promise<Browser | null> {
     const forget = onStall(describe => void context.close({ reason: describe('the page').message }))
     context.once('close', forget)
     await context.addInitScript(CONFIRM_REVIEWS)
+    if (!options?.serviceWorkers) await context.addInitScript(REFUSE_WORKERS)
     return context
   }
   return browser

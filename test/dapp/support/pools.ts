@@ -17,6 +17,7 @@ import type { BrowserContext } from 'playwright-core'
 import { encodeFunctionData, erc20Abi, type Hex, toHex, zeroAddress, zeroHash } from 'viem'
 import { anchorReport } from '../../services/cli/anchor-report.ts'
 import { suite, termsOf } from '../../support/frozen/suite.ts'
+import { changeConfig } from './config.ts'
 import type { RecordedRun } from './recorded-run.ts'
 
 const day = (time: number) => new Date(time * 1000).toISOString().slice(0, 10)
@@ -111,12 +112,7 @@ export async function deployCoverPools({ rpcUrl, manifest: recorded }: RecordedR
     },
 
     /** Gives browsers a `nexus.json` with the pools in it. */
-    async showIn(context: BrowserContext): Promise<void> {
-      await context.route('**/nexus.json', async route => {
-        const config = await (await route.fetch()).json()
-        await route.fulfill({ json: { ...config, manifest } })
-      })
-    },
+    showIn: (context: BrowserContext) => changeConfig(context, { manifest }),
   }
 }
 export type CoverPools = Awaited<ReturnType<typeof deployCoverPools>>

@@ -14,6 +14,7 @@ import { ownArtifact } from '@nexus/runtime/chain/create2'
 import type { BrowserContext } from 'playwright-core'
 import { type Abi, erc20Abi, type Hex, keccak256, parseEther, stringToHex, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { changeConfig } from './config.ts'
 import type { RecordedRun } from './recorded-run.ts'
 
 const USD = 10n ** 6n
@@ -50,10 +51,7 @@ export async function startProgramme({ rpcUrl, manifest }: RecordedRun) {
     /** Gives browsers a `nexus.json` with the programme in it. */
     async showIn(context: BrowserContext): Promise<void> {
       const names = { [manager.address]: 'Relief <b>Fund</b>', [provider.address]: 'Example Money' }
-      await context.route('**/nexus.json', async route => {
-        const config = await (await route.fetch()).json()
-        await route.fulfill({ json: { ...config, names, manifest: { ...manifest, fiatOrders: contract.address } } })
-      })
+      await changeConfig(context, { names, manifest: { ...manifest, fiatOrders: contract.address } })
     },
 
     /** An order that the officer signed for somebody who is owed 500 tokens. */
