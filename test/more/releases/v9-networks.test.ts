@@ -1,6 +1,22 @@
 import { expect } from 'chai'
-import { applyNetwork, useNetwork } from '../../releases/programme/networks.ts'
+import { applyNetwork, payProjects, useNetwork } from '../../releases/programme/networks.ts'
+import { usd } from '../../releases/programme/observe.ts'
 import { until, WITHIN_MS } from '../../support/process.ts'
+
+describe("the ninth release's network of one COCM round, with a post", function () {
+  this.bail(true)
+  const network = useNetwork('v9', 'round')
+
+  it('pays each project its gifts and its cluster match', async () => {
+    await network().run('clock 2027-04-08')
+    // The matches were computed from the gifts by the formulas of standards/cocm.md, without any of our code.
+    expect(await payProjects(network(), ['$WELLS', '$STORE', '$PUMPS'])).to.deep.equal([
+      usd(48 + 2_079.895382),
+      usd(154 + 1_620.750431),
+      usd(61 + 1_299.354186),
+    ])
+  })
+})
 
 describe("the ninth release's feed with a mirror, whose bridge has not delivered an entry", function () {
   this.bail(true)

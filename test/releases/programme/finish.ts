@@ -54,7 +54,9 @@ export function finishSeason(release: string, outdated: readonly string[]): void
       provider: programme.facts.ids['SELLER'],
       permanent: [],
     })
-    await expectOnlyRailFactory(programme, plan)
+    // The ninth release brought the second rail factory.
+    if (programme.release.version < 9) await expectOnlyRailFactory(programme, plan)
+    else expect(plan.cost.feesWei).to.equal('0')
   })
 
   it("applies the rail's file, which only collects the capital that backs no sold cover", async () => {

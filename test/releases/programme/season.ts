@@ -18,8 +18,9 @@ async function sellOnDesk(user: User): Promise<void> {
   await user.perform(
     'sell',
     `1. Olive opens **Sell**, chooses \`south-typed.csv\` under **List of members**, enters \`south\` under **Cooperative** and \`signed forms\` under **Consent**, and presses **Check the list**.
-2. Olive enters \`0710000350\` under **Phone in row 3** and \`District 03\` under **Place in row 4**, ticks **It is right: release row 5** and **Leave out row 27**, and presses **Save and check again**.
-3. Olive presses **Sell to 25 people**.`,
+2. Olive chooses \`among 3\` under **Offer**, and presses **Continue**.
+3. Olive enters \`0710000350\` under **Phone in row 3** and \`District 03\` under **Place in row 4**, ticks **It is right: release row 5** and **Leave out row 27**, and presses **Save and check again**.
+4. Olive presses **Sell to 25 people**.`,
   )
 }
 
