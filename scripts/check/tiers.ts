@@ -22,7 +22,7 @@ const QUICK_SECONDS = 6
 export const journeys = findTests('{deep,e2e,more,package,promise,proofs}/**/*')
 
 /** The CI runs these whatever they cost. */
-const longInCi = findTests('e2e/{main-job,storm-pool,tour}', 'more/starters-installed', 'package/install', 'promise/*')
+const longInCi = findTests('e2e/tour', 'package/install', 'promise/*')
 
 /** `npm test` runs these whatever they cost. */
 const longInQuick = findTests(

@@ -83,7 +83,7 @@ describe('the runner of all checks', () => {
     expect(tiersOf('services/cli/seats')).to.equal('quick,more,deep')
     expect(tiersOf('dapp/pages')).to.equal('more,more,deep')
     expect(tiersOf('e2e/tour')).to.equal('more,more,more')
-    expect(tiersOf('e2e/main-job')).to.equal('more,more,more')
+    expect(tiersOf('e2e/main-job')).to.equal('more,more,deep')
     expect(getTier('test/dapp/amounts.test.ts')).to.equal('quick')
   })
 
