@@ -144,7 +144,7 @@ describe('a recall on a new network', function () {
       sale: 'suspended',
       suspension: 'recalled',
     })
-    expect(await w.run(`pool show ${plain.coverId}`)).to.include('model delisted')
+    expect(await w.run(`pool show ${plain.coverId}`)).to.match(/model [\w-]+@[\d.]+ delisted/)
   })
 
   it('has operators measure what was sold before, and nothing that was bought only since', async () => {

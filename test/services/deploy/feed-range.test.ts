@@ -157,6 +157,7 @@ describe("the numbers of a network's own feed", () => {
     const { request } = await compile(days('0.0012', '0.0009'))
     const { feed } = request
     const waitingFor = [await signs(request, days('4.69e-9'))]
+    expect(await measure(request, days('4.69e-9'))).to.include({ isOutOfRange: true })
     const jobOf = (day: number, outcome: { kind: 'no-index' } | { kind: 'anchored'; aepId: '0x' }) => {
       const window = { from: TODAY + (day - 1) * DAY, to: TODAY + day * DAY }
       const named = { name: `feed token, day ${day}`, feedId: feedIdOf(feed) }

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { type FolderConfig, folderSchema } from '@nexus/edge-bridge/files/config'
 import { importFolder } from '@nexus/edge-bridge/files/import'
 import { proposeMapping } from '@nexus/edge-bridge/files/mapping'
+import { unitStepMigration } from '@nexus/edge-bridge/files/states'
 import { schema } from '@nexus/edge-bridge/schema'
 import { fallsMigration, openTotals } from '@nexus/edge-bridge/totals'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
@@ -283,6 +284,24 @@ describe('A gateway that follows a folder', () => {
       )
       await look(stored({ metric: 'rain', column: 'Rain', isTotal: true }))
       expect([signed.size, sum(), alarm()]).to.deep.equal([48, 40, ''])
+    })
+
+    it('lets later files wait for one whose unit it doubted', async () => {
+      const config = stored({ metric: 'level', column: 'Level', unit: 'm', watchUnit: true })
+      async function add(name: string, level: number, from: number): Promise<void> {
+        write(
+          name,
+          csv('Level', () => level, hours(from, from + 11)),
+        )
+        await look(config)
+      }
+      await add('a.csv', 2, 0)
+      await add('b.csv', 200, 12)
+      store.run('ALTER TABLE files DROP COLUMN hasUnitStep')
+      for (const statement of unitStepMigration.split(';')) store.run(statement)
+      await add('c.csv', 2, 24)
+      expect(alarm()).to.include('c.csv: the file waits until the unit of b.csv is settled')
+      expect(signed.size).to.equal(12)
     })
 
     it('does not convert again what a scale has converted', async () => {
