@@ -1,5 +1,6 @@
 /** What happens to the certificates of the city's models while its covers run. None of it may change a payout. */
 import { expect } from 'chai'
+import { toHex } from 'viem'
 import { DAY_MS } from '../engine/calendar.ts'
 import { attempt, readJson, run } from '../engine/people.ts'
 import { decide } from '../engine/seats.ts'
@@ -28,18 +29,21 @@ async function certifyFor(world: City, days: number): Promise<number> {
   return Date.parse(end)
 }
 
-/** It happens between the sale and the flood. */
-export async function meetCertificates(world: City, year: number): Promise<void> {
-  if (meet(world, 'certificate-expires')) {
-    await passTime(world, (await certifyFor(world, SHORT_DAYS)) + DAY_MS)
-    expect([...new Set((await listModels(world)).map(({ status }) => status))]).to.deep.equal(['expired'])
-  }
+/** She links each feed of the city's pool to its model, and asks for a cap. */
+export async function meetStranger(world: City, year: number): Promise<void> {
   if (!meet(world, 'stranger-links')) return
   for (const coverId of listCoverIds(world, 'city', year)) {
-    const { feedId } = await readJson(world, `pool show 0x${coverId.toString(16).padStart(64, '0')}`)
+    const { feedId } = await readJson(world, `pool show ${toHex(coverId, { size: 32 })}`)
     await run(world, `registry link-feed --feed ${feedId} --yes`, 'complainant')
     await attempt(world, `registry enforce ${feedId} --yes`, 'complainant')
   }
+}
+
+/** It happens between the sale and the flood. */
+export async function endCertificates(world: City): Promise<void> {
+  if (!meet(world, 'certificate-expires')) return
+  await passTime(world, (await certifyFor(world, SHORT_DAYS)) + DAY_MS)
+  expect([...new Set((await listModels(world)).map(({ status }) => status))]).to.deep.equal(['expired'])
 }
 
 /** A rail endorses the next season's pool only on certified models. */

@@ -5,7 +5,7 @@ import { meetHostileSeat } from '../engine/seats.ts'
 import { passTime } from '../engine/time.ts'
 import { has, YEARS } from '../engine/troubles.ts'
 import { auditGrantsAndBonds, auditPhones, auditReport, auditTreasuries } from './audit.ts'
-import { meetCertificates, renewCertificates } from './certificates.ts'
+import { endCertificates, meetStranger, renewCertificates } from './certificates.ts'
 import { auditComplaint, hearComplaint } from './complaint.ts'
 import { breakGauges, repairGauges } from './gauges.ts'
 import { meetMembers, voteAfterSales } from './members.ts'
@@ -13,7 +13,7 @@ import { OLD_FAULTS } from './old-faults.ts'
 import { closeSeason, giveNotice, payForFlood } from './payouts.ts'
 import { castBallots, finishDyke, payProjects, reviewProjects } from './round.ts'
 import { createSchedule, KINDS, OF_FIRST_YEAR } from './schedule.ts'
-import { openPools, openSale, sellCovers } from './season.ts'
+import { endorsePools, openPools, openSale, sellCovers } from './season.ts'
 import { deployNetwork, openRails, writeFiles } from './set-up.ts'
 import { auditWarnings, warnOfFlood } from './warning.ts'
 import { type City, openCity } from './world.ts'
@@ -23,10 +23,13 @@ const SEASON: Record<string, (world: City, year: number) => unknown> = {
   'face a hostile seat': meetHostileSeat,
   'change members': meetMembers,
   'open the pools': openPools,
+  'meet a stranger before the vote': meetStranger,
+  'endorse the pools': endorsePools,
   'open the sale': openSale,
   sell: sellCovers,
   cede: voteAfterSales,
-  'lose a certificate': meetCertificates,
+  'end the certificates': endCertificates,
+  'meet a stranger before the flood': meetStranger,
   'lose gauges': breakGauges,
   warn: warnOfFlood,
   'pay for the flood': (world, year) => payForFlood(world, year, true),

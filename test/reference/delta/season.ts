@@ -42,6 +42,9 @@ export async function openPools(world: City, year: number): Promise<void> {
       `residents load ${findPlan(world).register} households.csv --secret residents.secret --yes`,
       clerks.city,
     )
+}
+
+export async function endorsePools(world: City): Promise<void> {
   await passVotes(world)
   await applyRail(world)
 }
