@@ -173,6 +173,6 @@ describe('three islands that share a limit of 15 million', function () {
     await season.moveTo('2018-05-17')
     const [earlier, closing] = await operator.ask('Grenada', windows => windows.slice(-2))
     expect(earlier).to.match(/^refused: the later cumulative reading until 2017-12-01/)
-    expect(closing).to.match(/^refused: the cumulative reading of this window stands/)
+    expect(closing).to.match(/^refused: the reading of this window stands/)
   })
 })

@@ -123,7 +123,10 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
     if (!jobs.has(jobKey(job)) && (isFree || admit({ ...job, window }, maxPerDay))) jobs.set(jobKey(job), job)
   }
   for (const job of jobs.values()) {
-    const covers = (byFeed.get(job.feedId) ?? []).filter(cover => paysOn(cover, { feedId: job.feedId, ...job.window }))
+    // Relayers replace no pack for a fallback that is not needed yet.
+    const covers = (byFeed.get(job.feedId) ?? []).filter(
+      cover => !cover.isStandby && paysOn(cover, { feedId: job.feedId, ...job.window }),
+    )
     const minEql = Math.max(...covers.map(({ accepts }) => accepts?.minEql ?? 1))
     if (minEql > 1) job.minEql = minEql
   }

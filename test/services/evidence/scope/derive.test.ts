@@ -58,6 +58,14 @@ function derive(
 }
 
 describe('the jobs that follow from sold covers', () => {
+  it('ask for the level of a fallback only once it is needed', () => {
+    const levelWith = (isStandby: boolean) => {
+      const fallback = { fallback: 1, isStandby, accepts: { minEql: 2, acceptsProvisional: false } }
+      return derive([cover(1, days(1, 2)), cover(2, days(1, 2), fallback)]).jobs.map(({ minEql }) => minEql)
+    }
+    expect([levelWith(true), levelWith(false)]).to.deep.equal([[undefined], [2]])
+  })
+
   it('are one for each window, however many pools sold it, until no evidence can count', () => {
     const expired = cover(4, days(-60, -40))
     const { windows, skipped } = derive([cover(1, days(1, 3)), cover(2, days(1, 3)), cover(3, days(9, 19)), expired])

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { openSubsidyMigration, salesMigration } from '@nexus/payments/store/tables/bridge'
+import { lackMigration } from '@nexus/payments/store/tables/policies'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
 import { openPostgres } from '@nexus/runtime/database/postgres'
@@ -250,7 +251,7 @@ describe('premiums at pawaPay', () => {
 
   it('are named while their refund is late, also in PostgreSQL (long)', async () => {
     const database = await startPostgres()
-    const store = openPostgres(database.url, 'sales', [salesMigration])
+    const store = openPostgres(database.url, 'sales', [salesMigration, lackMigration])
     try {
       const sales = askFor([50], store)
       await sales.pass(3)

@@ -16,7 +16,7 @@ export const recordKinds: Record<string, readonly ReplicatedTable[]> = {
   payee: [{ name: 'payees', key: 'payee', only: "vault = 'book'" }],
   policy: [
     { name: 'policies', key: 'number' },
-    { name: 'sales', key: 'policy', volatile: ['dueMs', 'sinceMs', 'heard', 'reason'] },
+    { name: 'sales', key: 'policy', volatile: ['dueMs', 'sinceMs', 'heard', 'reason', 'lack'] },
     { name: 'policy_events', key: 'policy', omitted: ['number'] },
   ],
   group: [{ name: 'sale_groups', key: 'groupId' }],
