@@ -39,7 +39,7 @@ export const say = defineMessages('reverts', {
   Rounds_NotRegistered:
     'This account is not registered for the round. Ask the round’s organisers to confirm who you are, and start again.',
   Grievance_TooLate: 'The deadline for this step of the complaint was {deadline}.',
-  GovernorAlreadyCastVote: 'This account has voted already, or had no vote when voting began.',
+  GovernorAlreadyCastVote: 'This account has already voted, or had no vote when voting began.',
   GovernorUnexpectedProposalState:
     'The proposal’s present state does not allow this, or the same proposal exists already. Look at the rail’s proposals again.',
   'late-vote': 'Voting on this proposal has ended, so it takes no more votes.',

@@ -179,6 +179,7 @@ describe('a restored node, compared with the original (long)', () => {
     cpSync(at('safe'), at('restored'), { recursive: true })
     const restored = world.moved(original, 'restored/relayer')
     const { isRecovering } = await world.command<{ isRecovering: boolean }>(
+      'operator',
       'status',
       '--config',
       'restored/relayer/relayer.json',
