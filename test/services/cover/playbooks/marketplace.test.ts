@@ -5,7 +5,7 @@ import { findModels, findModelsToDisable } from '@nexus/governance/rail/models'
 import { feedSpecSchema } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { withCommandWords } from '../../../../services/cli/src/shared/remedies.ts'
+import { commandText, withCommandWords } from '../../../../services/cli/src/shared/remedies.ts'
 import { listOtherDatasets } from '../../../../services/cover/src/playbooks/feed-signals.ts'
 import { loadPlaybooks } from '../../../../services/cover/src/playbooks/load.ts'
 import { type StaticHost, staticHost } from '../../../support/static-host.ts'
@@ -108,7 +108,7 @@ describe('sector packs and the registry (long)', () => {
       expect(await findModels(network(), sector)).to.deep.equal([componentId])
     }
     const warnings: string[] = []
-    expect(await findModels(network(), 'climate', text => warnings.push(text))).to.have.length(2)
+    expect(await findModels(network(), 'climate', advice => warnings.push(commandText(advice)))).to.have.length(2)
     expect(`${warnings}`).to.include('storm-pressure')
   })
 
