@@ -39,7 +39,7 @@ async function noteOtherGifts(stage: Stage, round, donor: Hex) {
 }
 
 /** Plays a round until its match is due. @param variant replaces terms */
-async function collectGifts(stage: Stage, variant = {}) {
+async function collectGifts(stage: Stage, variant = {}, hasLostKey = false) {
   const { client, manifest, keeper, token } = stage
   const factory = stage.at('RoundFactory', manifest.funding.factory)
   const reviewer = stage.cast('reviewer', { keys: ['reviewer'] })
@@ -100,6 +100,7 @@ async function collectGifts(stage: Stage, variant = {}) {
   stage.serve(round.call('refundPool', funder))
   const winners = projects.slice(0, CHEAT)
   for (const [n, to] of winners.entries()) {
+    if (n === 0 && hasLostKey) continue
     stage.serve(round.call('endRecipientProposal', n), to)
     stage.serve(round.call('collectContributed', n, 0, to), to)
     stage.serve(round.call('collectMatch', n, to, leafOf(n), []), to)
@@ -138,7 +139,7 @@ export async function lostProject(stage: Stage) {
   const { keeper } = stage
   const heir = stage.cast('heir', { is: ['project'], keys: ['holder'] })
   stage.watch('commons', stage.manifest.commons, ['commons'])
-  const { round, reviewer, winners } = await collectGifts(stage)
+  const { round, reviewer, winners } = await collectGifts(stage, {}, true)
   await round.write(keeper, 'tally', 100n)
   await round.write(reviewer, 'proposeRecipient', 0, heir, hash('It has lost its key'))
   await round.may(winners[0], 'endRecipientProposal', 0)
