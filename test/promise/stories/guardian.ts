@@ -10,7 +10,7 @@ const FOR = 1
 export async function guardian(stage: Stage) {
   const { client, manifest, keeper } = stage
   const guardian = stage.cast('guardian', { keys: ['guardian'] })
-  const builder = stage.cast('builder', { is: ['project'] })
+  const builder = stage.cast('builder', { is: ['project', 'proposal'] }) // a proposal pays it
   const { railId: rail, timelock, governor, voters } = await openRail(stage, { guardian })
   const book = stage.at('RailBook', manifest.rails.book)
   await stage.wait(1)

@@ -136,8 +136,15 @@ export async function mirror(stage: Stage) {
       const [{ success, returnData }] = await chain.probe(keeper, [call])
       return success && Number(returnData) === expected
     })
-  promiseAnswer('the first reading is final on the mirror', mirror.call('stateOf', early.aepId), FINAL)
-  promiseAnswer('the lie is void on the mirror', mirror.call('stateOf', lie.aepId), VOID)
+  /** A proof that comes before the lie is sent closes its committee, and the outbox then sends nothing more of that one. */
+  const promiseState = (name: string, aepId: Hex, expected: number) =>
+    stage.promise(name, [], async () => {
+      const calls = [aepId, lie.aepId].map(id => mirror.call('stateOf', id))
+      const [own, ofLie] = (await chain.probe(keeper, calls)).map(one => one.success && Number(one.returnData))
+      return own === expected || (own === 0 && ofLie === 0)
+    })
+  promiseState('the first reading is final on the mirror', early.aepId, FINAL)
+  promiseState('the lie is void on the mirror', lie.aepId, VOID)
   promiseAnswer('the aggregator answers with the last reading', aggregator.call('latestAnswer'), DRY + 1)
   stage.promise('the consumer has the last reading', [], async () =>
     gateway.events('EvidenceDelivered').some(({ aepId }) => aepId === late.aepId),

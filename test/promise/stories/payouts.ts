@@ -10,11 +10,10 @@ const BALANCE = usd(2000)
 const inputsOf = (name: string) => getAbiItem({ abi: artifacts.PayoutRuns.abi, name }).inputs
 const wordOf = (text: string) => stringToHex(text, { size: 32 })
 
-/** Casts the two officers, and gives a provider a balance for its bonds. */
+/** Casts the two officers, and gives a provider a balance for its bonds. The commons is not compared: it gains only by her silence. */
 async function openDesk(stage: Stage, contract, provider: Hex) {
   const { keeper, token } = stage
   const [initiator, approver] = ['initiator', 'approver'].map(name => stage.cast(name, { keys: ['officer'] }))
-  stage.watch('commons', stage.manifest.commons, ['commons'])
   for (const payer of [provider, keeper]) await token.write(payer, 'approve', contract.address, BALANCE)
   await contract.write(provider, 'deposit', token.address, provider, BALANCE)
   const readFree = async () =>
@@ -24,6 +23,12 @@ async function openDesk(stage: Stage, contract, provider: Hex) {
     const free = await readFree()
     return free > 0n ? [contract.call('withdraw', token.address, free)] : []
   }, provider)
+  // A delayed verdict makes its debt after the guarantor's step, so she then pays again.
+  const guarantee = (assets: bigint) => [contract.call('deposit', token.address, provider, assets).data]
+  stage.serve(async () => {
+    const free = await readFree()
+    return free < 0n ? [contract.call('multicall', guarantee(-free))] : []
+  })
 
   return {
     officers: { initiator, approver },
@@ -50,8 +55,7 @@ async function openDesk(stage: Stage, contract, provider: Hex) {
       stage.promise(name, ['payee'], async () => (await contract.read('owedOf', recipientId, token.address)) >= assets)
     },
     /** Has a guarantor make up the provider's debt. Within `multicall`, the search does not take that deposit for an entry. */
-    guarantee: (assets: bigint) =>
-      contract.write(keeper, 'multicall', [contract.call('deposit', token.address, provider, assets).data]),
+    guarantee: (assets: bigint) => contract.write(keeper, 'multicall', guarantee(assets)),
     forward: () => contract.write(keeper, 'forward', token.address),
   }
 }
