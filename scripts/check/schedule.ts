@@ -1,6 +1,8 @@
 import type { CheckStep } from './steps.ts'
 
-type Job = Pick<CheckStep, 'name' | 'seconds' | 'after' | 'locks'>
+type Job = Pick<CheckStep, 'name' | 'seconds' | 'after' | 'locks' | 'waitsMuch'>
+
+const SLOW_SECONDS = 200
 
 /**
  * Runs at most `lanes` steps at once. The longest start first, so that no processor is idle at the end.
@@ -15,7 +17,9 @@ export async function runSteps<T extends Job>(
   const withFollowers = ({ name, seconds }: T): number =>
     seconds + Math.max(0, ...steps.filter(({ after }) => after === name).map(withFollowers))
   const cheap = steps.filter(({ seconds }) => seconds < cheapSeconds).sort((a, b) => a.seconds - b.seconds)
-  const waiting = new Set([...cheap, ...steps.toSorted((a, b) => withFollowers(b) - withFollowers(a))])
+  // A long step that waits much would end last, with a processor idle beside it.
+  const slow = steps.filter(({ seconds, waitsMuch }) => waitsMuch && seconds >= SLOW_SECONDS).slice(0, lanes / 2)
+  const waiting = new Set([...slow, ...cheap, ...steps.toSorted((a, b) => withFollowers(b) - withFollowers(a))])
   const running = new Map<T, Promise<unknown>>()
   const isBlocked = ({ after, locks = [] }: T) =>
     [...waiting, ...running.keys()].some(({ name }) => name === after) ||

@@ -31,6 +31,8 @@ export interface CheckStep {
   locks?: string[]
   /** A whole run of the product. */
   isJourney?: boolean
+  /** It drives a browser, and gets only half the processor time of other steps on a busy machine. */
+  waitsMuch?: boolean
 }
 
 /** `deep` adds the tests that the CI leaves out. `full` also gives all their largest inputs. */
@@ -199,6 +201,7 @@ function listGroupSteps(group: string, files: string[], size: Size, needsBuild =
     env: isDeep ? { NEXUS_DEEP: '1' } : {},
     variant: size === 'usual' ? variant : `${variant} (deep)`,
     ...((tier !== 'quick' || needsBuild) && { after: BUILD }),
+    ...(tier !== 'quick' && group.endsWith('dapp') && { waitsMuch: true }),
   })
   const withLongTests = quick.filter(file => read(file).includes('(long)'))
   return [
