@@ -1,19 +1,20 @@
-/** The field for a list of people, with the choices that commands take as `--sheet`, `--encoding` and `--ignore-column`. */
+/** The field for a list of people, with the choices that commands take as options. */
 import { Refusal } from '@nexus/kit/refusal'
 import { type Offers, offerOf, type Remedy, type TableRemedies } from '@nexus/kit/remedies'
-import type { ListAnswers } from '@nexus/kit/tables/answers'
+import { type ListAnswers, mergeAnswers } from '@nexus/kit/tables/answers'
 import type { ListOptions } from '@nexus/kit/tables/list'
 import { USUAL_ENCODINGS } from '@nexus/kit/tables/text'
 import { Fragment, type ReactNode, useState } from 'react'
 import { useWords } from '../words/words.tsx'
 import { Choices, Select } from './form.tsx'
+import { ListReading } from './list-reading.tsx'
 import { messageOf } from './message.ts'
 import { OpenFile } from './open-file.tsx'
 import { storage } from './storage.ts'
 
 const KEY = 'harmless columns'
 
-/** The columns that this browser's user has called harmless, by the header of their table. */
+/** Loads the values that this browser's user has accepted, by the header of their table. */
 export function loadAnswers(): Map<string, readonly string[]> {
   try {
     return new Map(JSON.parse(storage.get(KEY) ?? '[]'))
@@ -35,7 +36,7 @@ interface ListProblemProps {
 const remediesOf = (error: unknown): readonly Remedy[] => (error instanceof Refusal ? error.remedies : [])
 
 export const asksAboutList = (error: unknown): boolean =>
-  remediesOf(error).some(({ name }) => ['sheet', 'encoding', 'ignoreColumn'].includes(name))
+  remediesOf(error).some(({ name }) => ['sheet', 'encoding', 'ignoreColumn', 'reading'].includes(name))
 
 /** Why a list is refused, one reason a line, and the answers that would let it be read. */
 export function ListProblem({ error, answers, changed }: ListProblemProps) {
@@ -68,6 +69,15 @@ export function ListProblem({ error, answers, changed }: ListProblemProps) {
         </button>
       </p>
     ),
+    includeRows: null,
+    reading: ({ answers: proposed, reading }) =>
+      reading && (
+        <ListReading
+          key={JSON.stringify([proposed, reading])}
+          {...{ proposed, reading }}
+          confirmed={more => changed(mergeAnswers(answers, more))}
+        />
+      ),
   }
   return (
     <>
@@ -107,7 +117,7 @@ export function useListFile<List>(label: string, read: (bytes: Uint8Array, optio
   }
   const field = (
     <>
-      <OpenFile label={label} types=".csv,.tsv,.txt,.xlsx,.ods" opened={(_, bytes, name) => open(name, bytes, {})} />
+      <OpenFile label={label} types=".csv,.tsv,.txt,.xlsx" opened={(_, bytes, name) => open(name, bytes, {})} />
       {opened && (
         <p>
           <bdi>{[opened.name, opened.answers.sheet].filter(Boolean).join(': ')}</bdi>

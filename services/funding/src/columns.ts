@@ -16,6 +16,7 @@ const SYNONYMS: Readonly<Partial<Record<Column, readonly string[]>>> = {
   contributor: ['donor', 'from'],
   amount: ['value'],
 }
+export const listUsualNames = (column: Column): string[] => [column, ...(SYNONYMS[column] ?? [])]
 /** The names in Gitcoin's exports of votes. They count only if the file has none of the names above. */
 const GITCOIN_NAMES: Readonly<Partial<Record<Column, string>>> = { project: 'projectid', contributor: 'voter' }
 /** Gitcoin's amount in base units of the round's token. Its own calculator matches by this column. */

@@ -3,9 +3,14 @@ import { getHeapStatistics } from 'node:v8'
 import { inputError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/refusal'
 import { isZip } from '@nexus/kit/tables/archive'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { gatherDoubts } from '@nexus/kit/tables/ask-once'
+import type { ListOptions } from '@nexus/kit/tables/list'
+import type { Table } from '@nexus/kit/tables/table'
+import { openPlainTable } from '@nexus/kit/tables/table-file'
+import { createTableDecoder, tableText } from '@nexus/kit/tables/table-text'
 import { workbookText } from '@nexus/kit/tables/workbook'
 import { type AmountForm, BASE_UNITS } from './amounts.ts'
+import { findUsualHeader, openGifts } from './gifts-table.ts'
 import { csvRoundReader, type RoundRead, readJsonRound, type TableRead } from './input.ts'
 import type { Round, RoundLimits } from './round.ts'
 
@@ -24,12 +29,10 @@ export const FILE_LIMITS: FileLimits = {
 
 const PIECE_BYTES = 1024 * 1024
 
-export interface FileOptions {
+export interface FileOptions extends ListOptions {
   readonly limits?: FileLimits
   /** Default: whole base units. */
   readonly amounts?: AmountForm
-  /** That of a text file, such as `windows-1250`. The default is UTF-8. */
-  readonly encoding?: string | undefined
   /** Told in the end what was understood. */
   readonly onRead?: (table: TableRead, round: Round) => void
   readonly onProgress?: (bytes: number, of: number) => void
@@ -50,10 +53,51 @@ export function readRoundFile(path: string, options: FileOptions = {}): Promise<
   })
 }
 
-async function readOnce(
-  path: string,
-  { limits = FILE_LIMITS, amounts = BASE_UNITS, encoding, onProgress, onRead }: FileOptions,
-): Promise<Round> {
+/** A larger table is a program's. If it has only the columns of a round, or is Gitcoin's, one pass reads it. */
+const MAX_OFFICE_BYTES = 4 * PIECE_BYTES
+
+/** Says whether a table needs the reading of all lists. Tallies need none. @param start its first piece, or the whole of a workbook */
+function needsReading(start: Uint8Array, size: number, { encoding, columns = {}, amounts }: FileOptions): boolean {
+  if (Object.keys(columns).length > 0) return true
+  try {
+    const text = isZip(start) ? workbookText(start) : createTableDecoder(encoding)(start, start.length >= size)
+    const { own } = findUsualHeader(text, amounts?.column) ?? {}
+    if (!own) return size <= MAX_OFFICE_BYTES
+    return (
+      own.form === 'contributions' &&
+      (size <= MAX_OFFICE_BYTES || isZip(start) || (own.unread.length > 0 && own.amountKind !== 'base-units'))
+    )
+  } catch (error) {
+    if (error instanceof Refusal) return size <= MAX_OFFICE_BYTES && !isZip(start)
+    throw error
+  }
+}
+
+/** @returns undefined if the file has not even a part of a round's columns, and its cells show none either */
+function readGifts(source: Uint8Array | Table, options: FileOptions): RoundRead | undefined {
+  const { limits = FILE_LIMITS, amounts = BASE_UNITS } = options
+  function read(answers: FileOptions): RoundRead {
+    const { table, header, isWorkbook } = openGifts(source, answers, amounts.column)
+    return csvRoundReader(limits, withMark(amounts, answers.decimalMark ?? (isWorkbook ? '.' : undefined))).readTable(
+      table,
+      header,
+    )
+  }
+  try {
+    return read(options)
+  } catch (error) {
+    if (!(error instanceof Refusal) || 'convertedColumn' in error) throw error
+    const refusal = gatherDoubts(error, options, read)
+    if (refusal === error && error.code === 'no-column' && !options.columns) return undefined
+    throw refusal
+  }
+}
+
+const withMark = (amounts: AmountForm, mark: AmountForm['decimalMark']): AmountForm =>
+  mark && !amounts.decimalMark ? { ...amounts, decimalMark: mark } : amounts
+
+async function readOnce(path: string, options: FileOptions): Promise<Round> {
+  const { limits = FILE_LIMITS, amounts = BASE_UNITS, encoding, onProgress, onRead } = options
   const unreadable = (cause: unknown): never => {
     throw inputError('cannot-read', `cannot read ${path}: ${(cause as Error).message}`, { path }, cause)
   }
@@ -70,8 +114,15 @@ async function readOnce(
     const isWorkbook = isZip(bytes)
     const csv = csvRoundReader(limits, amounts, encoding)
     const isJson = !isWorkbook && /^\s*[[{]/.test(new TextDecoder(encoding).decode(bytes.subarray(0, 4096)))
-    const isWhole = isWorkbook || isJson
-    const most = isWhole ? limits.mostJsonBytes : limits.mostCsvBytes
+    const isList = !isJson && !isWorkbook && size <= limits.mostCsvBytes && needsReading(bytes, size, options)
+    const streamed = isList && size > MAX_OFFICE_BYTES ? openPlainTable(path, encoding) : undefined
+    const gifts = streamed && readGifts(streamed, options)
+    if (gifts) {
+      onRead?.(gifts.table, gifts.round)
+      return gifts.round
+    }
+    const isWhole = isWorkbook || isJson || (isList && size <= MAX_OFFICE_BYTES)
+    const most = isWorkbook || isJson ? limits.mostJsonBytes : limits.mostCsvBytes
     const pieces: Buffer[] = []
     for (let done = 0; bytes.length > 0; bytes = await read()) {
       done += bytes.length
@@ -81,11 +132,14 @@ async function readOnce(
       onProgress?.(done, size)
     }
     const whole = Buffer.concat(pieces)
-    const { table, round } = isWorkbook
-      ? readWorkbook(path, whole, limits, amounts)
-      : isJson
-        ? readJsonRound(tableText(whole, encoding), limits, amounts)
-        : csv.finish()
+    function readOthers(): RoundRead {
+      if (isWorkbook) return readWorkbook(path, whole, limits, amounts)
+      if (isJson) return readJsonRound(tableText(whole, encoding), limits, amounts)
+      csv.push(whole)
+      return csv.finish()
+    }
+    const hasGifts = isWhole && (isList || (isWorkbook && needsReading(whole, size, options)))
+    const { table, round } = (hasGifts && readGifts(whole, options)) || readOthers()
     onRead?.(table, round)
     return round
   } finally {
@@ -103,7 +157,7 @@ const tooLarge = (path: string, bytes: number, most: number) =>
 /** The first sheet. */
 function readWorkbook(path: string, bytes: Buffer, limits: RoundLimits, amounts: AmountForm): RoundRead {
   // Its numbers have a point, whatever the spreadsheet shows.
-  const reader = csvRoundReader(limits, { ...amounts, decimalMark: amounts.decimalMark ?? '.' })
+  const reader = csvRoundReader(limits, withMark(amounts, '.'))
   let text: string
   try {
     text = workbookText(bytes)

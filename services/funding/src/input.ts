@@ -1,7 +1,8 @@
 import { refusal } from '@nexus/kit/refusal'
-import { dialectOf } from '@nexus/kit/tables/header'
+import { dialectOf, type ListHeader } from '@nexus/kit/tables/header'
 import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
 import { createRecordReader } from '@nexus/kit/tables/records'
+import type { Table } from '@nexus/kit/tables/table'
 import { createTableDecoder } from '@nexus/kit/tables/table-text'
 import { type AmountForm, BASE_UNITS, type Refuse } from './amounts.ts'
 import { FORMS, type Header, headerOf, isHeader, isPartOfHeader } from './columns.ts'
@@ -119,6 +120,17 @@ export function csvRoundReader(
 
   function finish(): RoundRead {
     read(new Uint8Array(), true)
+    return conclude()
+  }
+
+  /** Reads the rows of a table whose header is known, in place of `push` and `finish`. */
+  function readTable(table: Table, known: ListHeader): RoundRead {
+    delimiter = known.delimiter
+    table.visitRecords(known, (fields, line) => takeRecord(line === known.headerLine ? known.names : fields, line))
+    return conclude()
+  }
+
+  function conclude(): RoundRead {
     if (taking === undefined) throw refuseAt(1)('no-header', 'the file is empty, a header is needed')
     return {
       round: taking.round(),
@@ -130,6 +142,7 @@ export function csvRoundReader(
     /** The piece may be filled again afterwards. */
     push: (piece: Uint8Array): void => read(piece, false),
     finish,
+    readTable,
     end: (): Round => finish().round,
   }
 }

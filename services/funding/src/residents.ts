@@ -1,6 +1,7 @@
 import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { orByInput } from '@nexus/kit/remedies'
 import { accountOf } from '@nexus/kit/tables/account'
+import { askOnce } from '@nexus/kit/tables/ask-once'
 import { type ListOptions, openList } from '@nexus/kit/tables/list'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'
 import type { Address } from 'viem'
@@ -64,7 +65,10 @@ export function plainPerson(text: string, line?: number): string {
 }
 
 /** Residents and their accounts, from a table as offices save it. @throws Refusal */
-export function readResidents(bytes: Uint8Array, options: ColumnNames = {}): Resident[] {
+export const readResidents = (bytes: Uint8Array, options: ColumnNames = {}): Resident[] =>
+  askOnce(options, one => readTable(bytes, one))
+
+function readTable(bytes: Uint8Array, options: ColumnNames): Resident[] {
   const column = (name: keyof typeof COLUMNS, chosen: string | undefined) => ({
     names: COLUMNS[name],
     chosen,
@@ -72,8 +76,8 @@ export function readResidents(bytes: Uint8Array, options: ColumnNames = {}): Res
     remedies: [orByInput('name it with', `${name}Column`)],
   })
   const columns = {
-    account: { ...column('account', options.accountColumn), role: 'account' as const },
-    person: column('person', options.personColumn),
+    account: { ...column('account', options.accountColumn), role: 'account' as const, form: 'address' as const },
+    person: { ...column('person', options.personColumn), form: 'id' as const },
   }
   const residents: Resident[] = []
   const lines = { account: new Map<string, number>(), person: new Map<string, number>() }

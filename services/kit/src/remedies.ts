@@ -4,6 +4,8 @@
  * face offers it or says that it has none.
  */
 import { type Message, messageText, toMessage } from './message.ts'
+import type { ListAnswers } from './tables/answers.ts'
+import type { Reading } from './tables/describe.ts'
 
 /** What a user can look at to understand a refusal. */
 export type Subject =
@@ -142,8 +144,12 @@ export interface TableRemedies {
   sheet: readonly string[]
   /** Name the encoding of a text file. */
   encoding: true
-  /** Call these columns harmless. */
+  /** Accept what these columns have in this file. */
   ignoreColumn: readonly string[]
+  /** Let this group of rows count. */
+  includeRows: string
+  /** Confirm a reading, which these answers give. A list that names people keeps the reading itself out of its error. */
+  reading: { answers: ListAnswers; reading?: Reading | undefined }
 }
 
 /** The actions that only a command can take, with the values that it needs. */

@@ -99,6 +99,11 @@ const TABLES: Offers<TableRemedies> = {
   sheet: () => 'name the sheet in `sheet`',
   encoding: () => 'pass `encoding`',
   ignoreColumn: columns => `pass \`ignoreColumn: ${JSON.stringify(columns)}\``,
+  includeRows: rows => `pass \`includeRows: ${JSON.stringify([rows])}\``,
+  reading: ({ answers }) =>
+    `pass ${Object.entries(answers)
+      .map(([name, value]) => `\`${name}: ${JSON.stringify(value)}\``)
+      .join(' and ')}`,
 }
 
 /** @param more the offers of a job that few programs load, such as payments */

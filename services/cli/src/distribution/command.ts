@@ -40,7 +40,7 @@ import {
 } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, rows } from '../shared/output.ts'
-import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
+import { amountListOptions, peopleListChoices } from '../shared/people-list.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { sentText } from '../shared/transact.ts'
@@ -67,7 +67,7 @@ const create = action({
     proofs: optional('file', "file to write each household's own claim to, one a line"),
     accountColumn: optional('name', 'column of the accounts, if it has an unusual name'),
     weightColumn: optional('name', 'column of the weights, if it has an unusual name'),
-    ...peopleListOptions,
+    ...amountListOptions,
     equal: flag('give every household the same; no weights are read'),
     public: flag('do not hide the accounts; the same table then always gives the same list'),
     json: flag('print one JSON document'),

@@ -6,9 +6,9 @@ import type { Round } from '@nexus/funding/round'
 import { variantFor, variants } from '@nexus/funding/variants'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { action } from '../shared/define.ts'
-import { encodingOption } from '../shared/encoding.ts'
-import { jsonOption, optional, optionalRepeated, required, withDefault } from '../shared/fields.ts'
+import { type Input, jsonOption, optional, optionalRepeated, required, withDefault } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
+import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
 import { amountFormOf, countFlag, moneyFlag, settingsOf } from './options.ts'
 import { readRound } from './read.ts'
 import { collusionText, matchText } from './text.ts'
@@ -41,11 +41,14 @@ const roundOptions = {
   ),
   decimals: optional('n', 'Read amounts as decimals such as 12.50, of a token with this many decimal places'),
   decimalMark: optional('mark', 'Decimal separator in the file, point or comma, if the amounts do not show which'),
-  ...encodingOption,
+  ...peopleListOptions,
   amountColumn: optional('name', 'Column of the amounts, if the file has several, such as amountUSD'),
   capBps: optional('n', 'Highest match of one project, in basis points of the budget: 500 is 5 %'),
   creditFactor: optional('g', 'For clr-fund: number of base units in one voice credit'),
 }
+
+/** The mark is part of the form of the amounts here. */
+const listChoices = ({ decimalMark: _, ...input }: Input<typeof roundOptions>) => peopleListChoices(input)
 
 export const match = action({
   description: 'Calculate how a matching budget is shared among projects',
@@ -58,7 +61,7 @@ export const match = action({
     ...jsonOption,
   },
   moreHelp: `Variants (c is what one person gave to a project):\n${variantList()}`,
-  async run({ variant: name, input, encoding, html, json, ...flags }) {
+  async run({ variant: name, input, html, json, ...flags }) {
     const settings = settingsOf(flags, [name]) // wrong flags are reported before the file is read
     const amounts = amountFormOf(flags)
     const decimals = amounts.decimals ?? undefined
@@ -66,7 +69,12 @@ export const match = action({
     const onAmountColumn = (column: string) => {
       amountColumn = column
     }
-    const round = await readRound(input, now, say, { amounts, encoding, isExplained: !json, onAmountColumn })
+    const round = await readRound(input, now, say, {
+      ...listChoices(flags),
+      amounts,
+      isExplained: !json,
+      onAmountColumn,
+    })
     const matching = matchRound(name, round, settings)
     const includes = variantFor(name).contained(settings) > 0n
     if (html !== undefined)
@@ -101,14 +109,14 @@ export const collusion = action({
     ),
     ...jsonOption,
   },
-  async run({ variant, input, encoding, json, ...options }) {
+  async run({ variant, input, json, ...options }) {
     const typed = settingsOf(options, variant ?? Object.keys(variants))
     const amounts = amountFormOf(options)
     const decimals = amounts.decimals ?? undefined
     const identities = countFlag('--identities', options.identities, MAX_IDENTITIES)
     const mostProjects = countFlag('--projects', options.projects, MAX_PROJECTS)
     const capital = options.capital === undefined ? null : moneyFlag('--capital', options.capital, amounts.decimals)
-    const round = await readRound(input, now, say, { amounts, encoding, isExplained: !json })
+    const round = await readRound(input, now, say, { ...listChoices(options), amounts, isExplained: !json })
     const report = collusionReport({
       round,
       settings: typed,

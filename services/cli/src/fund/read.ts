@@ -3,13 +3,13 @@ import { type FileOptions, readRoundFile } from '@nexus/funding/file'
 import type { TableRead } from '@nexus/funding/input'
 import type { Round } from '@nexus/funding/round'
 import { printable } from '@nexus/kit/printable'
+import type { ListOptions } from '@nexus/kit/tables/list'
 import { plural } from './text.ts'
 
 const QUIET_MS = 2_000
 
-export interface ReadOptions {
+export interface ReadOptions extends ListOptions {
   amounts?: AmountForm
-  encoding?: string | undefined
   /** Also say in one line what was understood. */
   isExplained?: boolean
   /** Gets the column of amounts, if the file had a choice. */
@@ -21,7 +21,7 @@ export function readRound(
   file: string,
   now: () => number,
   say: (line: string) => void,
-  { amounts, encoding, isExplained = false, onAmountColumn }: ReadOptions = {},
+  { amounts, isExplained = false, onAmountColumn, ...answers }: ReadOptions = {},
 ): Promise<Round> {
   let next = now() + QUIET_MS
   const onProgress: NonNullable<FileOptions['onProgress']> = (bytes, of) => {
@@ -30,8 +30,8 @@ export function readRound(
     say(`read ${Math.round(bytes / 1e6)} of ${Math.round(of / 1e6)} MB`)
   }
   return readRoundFile(file, {
+    ...answers,
     onProgress,
-    encoding,
     ...(amounts === undefined ? {} : { amounts }),
     onRead(table, round) {
       if (isExplained) say(understood(table, round))

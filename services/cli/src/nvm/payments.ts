@@ -38,6 +38,11 @@ export async function planPayments(network: CommandNetwork, input: Options): Pro
   const payments =
     to && amount !== undefined
       ? [{ to, ...parsePayment(amount, tokens) }]
-      : await readTableOptions(input, { tokens, token, readHistory: () => readSafeTables(network) })
+      : await readTableOptions(input, {
+          client: network.client,
+          tokens,
+          token,
+          readHistory: () => readSafeTables(network),
+        })
   return planSafePayments(payments)
 }

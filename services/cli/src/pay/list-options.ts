@@ -2,13 +2,13 @@ import { inputError } from '@nexus/kit/errors'
 import { COLUMNS, type Column, findColumn, headerKey, usualHeader, wordOf } from '@nexus/payments/people/lists/columns'
 import type { Mapping } from '@nexus/payments/people/lists/header'
 import { release } from '@nexus/payments/people/lists/people-table'
-import { type Input, oneOf, optional, optionalRepeated } from '../shared/fields.ts'
-import { peopleListOptions } from '../shared/people-list.ts'
+import { type Input, optional, optionalRepeated } from '../shared/fields.ts'
+import { amountListOptions, splitColumn } from '../shared/people-list.ts'
 
 function parseColumn(text: string): [Column, string] {
-  const [, field = '', header = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? []
+  const [field, header] = splitColumn(text)
   const column = findColumn(field)
-  if (column) return [column, header.trim()]
+  if (column) return [column, header]
   const fields = COLUMNS.map(usualHeader).join(', ')
   throw inputError('bad-option', `invalid --column "${text}": expected FIELD=HEADER, where FIELD is one of ${fields}`)
 }
@@ -20,6 +20,7 @@ function parseRow(text: string): number {
 
 /** How a list of people is read, by `nexus pay` and `nexus fiat`. */
 export const listOptions = {
+  ...amountListOptions,
   column: optionalRepeated(
     'field=header',
     'Which column has a field, such as "phone=M-Pesa line". Repeat it for others. It is kept for the next file with these headers',
@@ -30,18 +31,18 @@ export const listOptions = {
     'Whose list this is, if each cooperative numbers its own members. Give the same name each time',
   ),
   amount: optional('amount', 'One amount for everybody, if the list has none, such as 4500'),
-  ...peopleListOptions,
   releaseRow: optionalRepeated(
     'row',
     'Row that counts, although it has a remark or an unknown status. Repeat it for others',
     parseRow,
   ),
-  decimalMark: optional('mark', 'What stands before the decimals of amounts, if that is not clear', oneOf(['.', ','])),
 }
 
 export const listChoices = ({
   column = [],
   ignoreColumn,
+  includeRows,
+  excludeRows,
   releaseRow = [],
   amount,
   sheet,
@@ -52,6 +53,8 @@ export const listChoices = ({
   cooperative,
   columns: Object.fromEntries(column),
   ignoreColumn,
+  includeRows,
+  excludeRows,
   corrections: releaseRow.map(release),
   amount,
   sheet,

@@ -5,7 +5,7 @@ import { totalBudgetAssets } from '@nexus/cover/plan/budget'
 import type { Plan } from '@nexus/cover/plan/schema'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import type { ListAnswers } from '@nexus/kit/tables/answers'
+import { askOnce } from '@nexus/kit/tables/ask-once'
 import { printWarning } from '@nexus/kit/tables/list'
 import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
 import { inTurns } from '@nexus/payments/formats/name-check'
@@ -20,12 +20,13 @@ import { type Link, openLink, readConnection } from '@nexus/payments/transfers/c
 import { bad, type Finding, good, unknown } from '@nexus/runtime/doctor/finding'
 import { tokenOf } from '../fiat/shared.ts'
 import { kindsOf, writeProblems } from '../pay/import.ts'
+import { listChoices, listOptions } from '../pay/list-options.ts'
 import { MAX_BYTES, people as peopleText, withFileErrors } from '../pay/shared.ts'
-import { type Input, optional, optionalRepeated, required } from '../shared/fields.ts'
+import { type Input, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emitFindings } from '../shared/findings.ts'
 import { look, lookOptions } from '../shared/look.ts'
-import { peopleListOptions } from '../shared/people-list.ts'
+import { amountListOptions } from '../shared/people-list.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { planIn } from './file.ts'
 
@@ -39,8 +40,8 @@ export const payeesOptions = {
   currency: optional('code', 'currency in which people are paid, such as UGX (default: that of the template)'),
   account: optional('address', 'account of the provider on chain, to check its deposit for bonds too'),
   asset: optional('symbol', 'token of the deposit, if the chain has several'),
-  ...peopleListOptions,
-  ignoreColumn: optionalRepeated('name', 'column of the lists that is harmless, as for `nexus pay import`'),
+  ...amountListOptions,
+  column: listOptions.column,
 }
 type PayeesOptions = Input<typeof payeesOptions>
 
@@ -71,11 +72,13 @@ async function checkList(
   file: string,
   template: Template,
   link: Link | null,
-  { sheet, encoding, ignoreColumn }: ListAnswers,
+  options: PayeesOptions,
 ): Promise<Finding[]> {
   const name = path.basename(file)
   const bytes = await readBytes(file, MAX_BYTES)
-  const { read, warnings } = withFileErrors(file, () => readList(bytes, template, { sheet, encoding, ignoreColumn }))
+  const { read, warnings } = withFileErrors(file, () =>
+    askOnce(listChoices(options), one => readList(bytes, template, one), true),
+  )
   warnings.forEach(printWarning)
   const { people, problems } = read
   const refused: Problem[] = []

@@ -15,12 +15,12 @@ import { describeSellerBond, sellerBondText } from '@nexus/governance/grievance/
 import { inputError } from '@nexus/kit/errors'
 import { messageText } from '@nexus/kit/message'
 import { Refusal } from '@nexus/kit/refusal'
-import type { ListOptions } from '@nexus/kit/tables/list'
 import type { Address, Hex } from 'viem'
 import { openList } from '../distribution/claims.ts'
 import { readBytes } from '../shared/files.ts'
+import { readWithKnownAccounts } from '../shared/known-accounts.ts'
 import { rows } from '../shared/output.ts'
-import { peopleListChoices } from '../shared/people-list.ts'
+import { type ListInput, peopleListChoices } from '../shared/people-list.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints } from './hints.ts'
 import { findingWarnings } from './measurement-text.ts'
@@ -28,7 +28,7 @@ import { NO_SELLER } from './terms-text.ts'
 
 const MAX_TABLE_BYTES = 16 * 1024 * 1024
 
-interface Purchase {
+interface Purchase extends ListInput {
   offer: number
   amount?: string | undefined
   holder?: Address | undefined
@@ -38,9 +38,6 @@ interface Purchase {
   members?: string | undefined
   again?: boolean | undefined
   allowUnmeasured?: boolean | undefined
-  sheet?: string | undefined
-  encoding?: string | undefined
-  ignoreColumn?: readonly string[] | undefined
   beyondBonds?: boolean | undefined
   allowNewAccounts?: boolean | undefined
 }
@@ -97,28 +94,22 @@ async function forHolder(deps: Deps, cover: Hex, asset: Asset, purchase: Purchas
 }
 
 async function forMembers(deps: Deps, cover: Hex, asset: Asset, purchase: Purchase, file: string) {
-  const { amount, list, sheet, encoding, ignoreColumn, again, beyondBonds, allowUnmeasured, allowNewAccounts } =
-    purchase
+  const { list, again, beyondBonds, allowUnmeasured, allowNewAccounts } = purchase
   if (list !== undefined) throw inputError('usage', 'give either --members or --list')
-  const members = await readMembersFile(file, asset, amount, { sheet, encoding, ignoreColumn }, cover)
+  const members = await readMembersFile(deps, file, asset, purchase, cover)
   const input = { cover, members, again, beyondBonds, allowUnmeasured, allowNewAccounts }
   const plan = await withAmountHints(asset, () => planParsed(contextOf(deps), buyForMembers, input), file)
   const { bought } = plan.effects.members
   return { insured: bought === 1 ? '1 member' : `${bought} members together`, plan }
 }
 
-/** @param each the sum insured of every member */
-async function readMembersFile(
-  file: string,
-  asset: Asset,
-  each: string | undefined,
-  options: ListOptions,
-  coverId: Hex,
-) {
-  const eachAssets = each === undefined ? undefined : parseAmount(each, asset)
+async function readMembersFile({ network }: Deps, file: string, asset: Asset, purchase: Purchase, coverId: Hex) {
+  const eachAssets = purchase.amount === undefined ? undefined : parseAmount(purchase.amount, asset)
   const bytes = await readBytes(file, MAX_TABLE_BYTES)
   try {
-    return readMembers(bytes, asset, eachAssets, peopleListChoices(options))
+    return await readWithKnownAccounts(network.client, [asset], known =>
+      readMembers(bytes, asset, eachAssets, { ...peopleListChoices(purchase), ...known }),
+    )
   } catch (error) {
     if (error instanceof Refusal && error.code === ONLY_PHONES)
       throw inputError('no-column', `${file}: ${error.message}:\n  ${sellByPhoneCommand(coverId)}`, { file })

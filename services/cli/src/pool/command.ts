@@ -17,7 +17,7 @@ import { planWithdraw } from '../legacy/pool/money.ts'
 import { action, build, group } from '../shared/define.ts'
 import { asPayee, flag, optional, orBridge, orName, repeated, required } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
-import { peopleListOptions } from '../shared/people-list.ts'
+import { amountListOptions } from '../shared/people-list.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress, poolOf } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -183,7 +183,7 @@ export const poolCommands = {
       allowNewAccounts: flag(
         'with --members: buy for new accounts although the table lacks some that you have insured; they are other people',
       ),
-      ...peopleListOptions,
+      ...amountListOptions,
       beyondBonds,
       allowUnmeasured,
     },

@@ -109,7 +109,7 @@ const spend = proposal({
       const readHistory = () => readRailTables(network, rail, budget.asset.address)
       return {
         kind: 'spendTable',
-        payments: await readTableOptions(input, { tokens: [budget.asset], readHistory }),
+        payments: await readTableOptions(input, { client: network.client, tokens: [budget.asset], readHistory }),
       }
     }
     if (isTable || !to || amount === undefined)

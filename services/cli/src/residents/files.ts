@@ -8,7 +8,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { optional, orName, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readText } from '../shared/files.ts'
-import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
+import { type ListInput, peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
 import { parseAddress } from '../shared/suite.ts'
 
 export const EXAMPLE_REGISTER = '0x71c95911e9a5d330f4d621842ec243ee1343292e'
@@ -43,7 +43,9 @@ export function parsePerson(text: string): string {
   }
 }
 
-export async function readList(input: RegisterListOptions & { list: string }) {
+export async function readList(
+  input: Pick<RegisterListOptions, 'personColumn' | 'nameColumn' | 'addressColumn'> & ListInput & { list: string },
+) {
   try {
     const bytes = await readBytes(input.list)
     return readRegisterList(bytes, { ...input, ...peopleListChoices(input) })

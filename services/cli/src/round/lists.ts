@@ -16,7 +16,7 @@ import { type Address, getAddress, zeroAddress } from 'viem'
 import { optional, optionalList, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
-import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
+import { type ListInput, peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
 import { publishOption } from '../shared/reason.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -25,7 +25,7 @@ import type { Deps, Plan, SentCall } from '../shared/write.ts'
 import { tokensAt } from './chain.ts'
 import { BY_REVIEWER, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 
-async function readList<T>(file: string, read: (bytes: Uint8Array, options: ListOptions) => T, options: ListOptions) {
+async function readList<T>(file: string, read: (bytes: Uint8Array, options: ListOptions) => T, options: ListInput) {
   const bytes = await readBytes(file)
   try {
     return read(bytes, peopleListChoices(options))

@@ -78,17 +78,29 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
       const { input, publisher } = await withManifestFile(path, parseAll(words.filter(one => !hasName(one))), options)
       for (const one of words.filter(hasName))
         Object.assign(input, parseAll([await withIds(one, input, 'manifest' in options)]))
-      await invocation.run({ path, input, options, publisher, notices: [] }, async () => {
-        try {
-          await spec.run(input as Input<A> & Input<O>, command) // the fields have parsed it
-        } catch (error) {
-          throw withCommandWords(error)
-        } finally {
-          writeNotices()
-        }
-      })
+      const run = (input: Invocation['input']): Promise<void> =>
+        invocation.run({ path, input, options, publisher, notices: [] }, async () => {
+          try {
+            await spec.run(input as Input<A> & Input<O>, command) // the fields have parsed it
+          } catch (error) {
+            const answered = await askAboutTable(error, input, options)
+            if (answered) return await run(answered)
+            throw withCommandWords(error)
+          } finally {
+            writeNotices()
+          }
+        })
+      await run(input)
     })
   }
+}
+
+/** On a terminal, a doubtful table is no refusal yet. A command reads its table before it writes or sends anything. */
+async function askAboutTable(error: unknown, input: Invocation['input'], options: Fields) {
+  if (!('excludeRows' in options) || input['json'] || input['yes'] || !process.stdin.isTTY || !process.stderr.isTTY)
+    return null
+  const question = (await import('@nexus/kit/tables/ask-once')).findReadingQuestion(error)
+  return question && (await import('./confirm-reading.ts')).confirmReading(question, { input, options })
 }
 
 /** The parser gives an option to the parent if both have it, such as `--json` in `observatory init --json`. */

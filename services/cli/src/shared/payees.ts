@@ -4,10 +4,11 @@ import type { Asset } from '@nexus/actions/asset'
 import { type EarlierTable, findTable, type Payment } from '@nexus/governance/treasury/payments'
 import { readLateWarnings, type Treasury } from '@nexus/governance/treasury/twins'
 import { inputError } from '@nexus/kit/errors'
-import { asPayee, flag, type Input, optional } from './fields.ts'
+import { asPayee, flag, flagName, type Input, optional } from './fields.ts'
 import { readBytes, writeBytes } from './files.ts'
+import { readWithKnownAccounts } from './known-accounts.ts'
 import { withChainErrors } from './network.ts'
-import { peopleListChoices, peopleListOptions } from './people-list.ts'
+import { amountListOptions, peopleListChoices } from './people-list.ts'
 
 export const againOption = {
   again: flag(
@@ -21,18 +22,21 @@ export const executeAgainOption = {
   ),
 }
 
+const payeeListOptions = Object.fromEntries(
+  Object.entries(amountListOptions).map(([key, field]) => [key, asPayee<unknown>(field)]),
+) as typeof amountListOptions // a mark changes no type
+
 export const tableOptions = {
   table: asPayee(
     optional('file', 'Table of up to 64 payees, as CSV or a workbook, with the columns "address" and "amount"'),
   ),
-  sheet: asPayee(peopleListOptions.sheet),
-  encoding: asPayee(peopleListOptions.encoding),
-  ignoreColumn: asPayee(peopleListOptions.ignoreColumn),
+  ...payeeListOptions,
   repeat: asPayee(optional('id', 'Pay the table of this earlier vote again, or "last" for the newest that was paid')),
   ...againOption,
 }
 
 interface TableSource {
+  client: Parameters<typeof readWithKnownAccounts>[0]
   tokens: readonly Asset[]
   token?: Asset | undefined
   readHistory(): Promise<EarlierTable[]>
@@ -41,17 +45,21 @@ interface TableSource {
 /** The payments of `--table` or `--repeat`. Warnings about the file go to stderr. */
 export async function readTableOptions(
   { table, repeat, ...choices }: Input<typeof tableOptions>,
-  { readHistory, ...tokens }: TableSource,
+  { client, readHistory, ...tokens }: TableSource,
 ): Promise<readonly Payment[]> {
-  if (table === undefined && (choices.sheet ?? choices.encoding ?? choices.ignoreColumn ?? tokens.token) !== undefined)
+  const given = Object.keys(amountListOptions).filter(key => Object.hasOwn(choices, key))
+  if (table === undefined && (given.length > 0 || tokens.token))
     throw inputError(
       'usage',
-      '--repeat pays the same tokens and amounts again: leave out --sheet, --encoding, --ignore-column and --token',
+      `--repeat pays the same tokens and amounts again: leave out ${[...given, ...(tokens.token ? ['token'] : [])].map(flagName).join(' and ')}`,
     )
   if (table === undefined) return withChainErrors(async () => findTable(await readHistory(), repeat ?? 'last'))
   if (repeat !== undefined) throw inputError('usage', 'give either --table or --repeat')
   const { readPayeeTable } = await import('@nexus/governance/treasury/payee-table')
-  const { payments, warnings } = readPayeeTable(await readBytes(table), { ...tokens, ...peopleListChoices(choices) })
+  const bytes = await readBytes(table)
+  const { payments, warnings } = await readWithKnownAccounts(client, tokens.tokens, known =>
+    readPayeeTable(bytes, { ...tokens, ...peopleListChoices(choices), ...known }),
+  )
   for (const warning of warnings) process.stderr.write(`warning: ${table}: ${warning}\n`)
   return payments
 }

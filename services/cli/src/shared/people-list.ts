@@ -3,21 +3,48 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { makeFolder, temporaryName } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
-import type { KeptAnswers, ListAnswers } from '@nexus/kit/tables/answers'
+import type { KeptAnswers } from '@nexus/kit/tables/answers'
 import type { ListOptions } from '@nexus/kit/tables/list'
 import { nexusHome } from '@nexus/runtime/files/home'
 import { z } from 'zod'
 import { encodingOption } from './encoding.ts'
-import { optional, optionalRepeated } from './fields.ts'
+import { type Input, oneOf, optional, optionalRepeated } from './fields.ts'
+
+/** Takes `amount=Net pay` apart. @throws NexusError `bad-option` */
+export function splitColumn(text: string): [field: string, header: string] {
+  const [, field, header = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
+  if (field !== undefined) return [field.trim(), header.trim()]
+  throw inputError('bad-option', `invalid --column "${text}": expected FIELD=HEADER, such as "amount=Net pay"`)
+}
 
 export const peopleListOptions = {
   sheet: optional('name', 'Sheet of the workbook, if several have such a list'),
   ...encodingOption,
+  column: optionalRepeated(
+    'field=header',
+    'Which column has a field, such as "account=Payout address". Repeat it for others',
+    splitColumn,
+  ),
   ignoreColumn: optionalRepeated(
     'name',
-    'Column that is harmless, although it could hold a status, a remark, the amount or the account. Repeat it for others. It is kept for the next table with these headers',
+    'Column whose values in this file are harmless. Repeat it for others. The next table with these headers is asked only about new values',
+  ),
+  includeRows: optionalRepeated(
+    'column=value',
+    'Group of rows that counts, such as "Status=Cleared" or "(colour)". Repeat it for others',
+  ),
+  excludeRows: optionalRepeated(
+    'column=value',
+    'Group of rows that does not count, such as "Approved=No" or "(crossed out)". Repeat it for others',
   ),
 }
+
+/** These are for a list with amounts. */
+export const amountListOptions = {
+  ...peopleListOptions,
+  decimalMark: optional('mark', 'What stands before the decimals of amounts, if that is not clear', oneOf(['.', ','])),
+}
+export type ListInput = Input<typeof amountListOptions>
 
 const answersFile = () => path.join(nexusHome(), 'harmless-columns.json')
 
@@ -27,7 +54,7 @@ function readAnswers(): Record<string, string[]> {
   try {
     return z.record(z.string(), z.array(z.string())).parse(JSON.parse(readFileSync(file, 'utf8')))
   } catch (cause) {
-    throw inputError('bad-config', `${file} cannot be read: delete it, and give --ignore-column again`, { file }, cause)
+    throw inputError('bad-config', `${file} cannot be read: delete it, and answer again`, { file }, cause)
   }
 }
 
@@ -43,9 +70,16 @@ const kept: KeptAnswers = {
 }
 
 /** What a reader of lists takes from `peopleListOptions`. */
-export const peopleListChoices = ({ sheet, encoding, ignoreColumn }: ListAnswers): ListOptions => ({
-  sheet,
-  encoding,
-  ignoreColumn,
-  kept,
-})
+export const peopleListChoices = (input: ListInput): ListOptions => {
+  const { sheet, encoding, column, ignoreColumn, includeRows, excludeRows, decimalMark } = input
+  return {
+    sheet,
+    encoding,
+    columns: column && Object.fromEntries(column),
+    ignoreColumn,
+    includeRows,
+    excludeRows,
+    decimalMark,
+    kept,
+  }
+}

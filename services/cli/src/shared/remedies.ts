@@ -16,6 +16,7 @@ import {
 import { PAYMENT_OFFERS } from '../pay/remedies.ts'
 import { flagName } from './fields.ts'
 import { invocation } from './invocation.ts'
+import { answerFlags } from './reading-flags.ts'
 
 /** Whether the command that is running has this option. */
 const has = (key: string): boolean => Object.hasOwn(invocation.getStore()?.options ?? {}, key)
@@ -114,7 +115,10 @@ const TERMINAL: Offers<TerminalRemedies> = {
 const TABLES: Offers<TableRemedies> = {
   sheet: () => 'name the sheet with --sheet, or save it as a file of its own',
   encoding: () => 'give --encoding',
-  ignoreColumn: columns => `add ${columns.map(name => `--ignore-column "${name}"`).join(' ')}`,
+  ignoreColumn: columns => `add ${answerFlags({ ignoreColumn: columns })}`,
+  includeRows: rows => `add ${answerFlags({ includeRows: [rows] })}`,
+  reading: ({ answers }) =>
+    `add ${answerFlags(answers)}${answers.excludeRows?.length ? '. For a group that does count, write --include-rows' : ''}`,
 }
 
 export const commandText = (advice: Advice): string =>

@@ -14,6 +14,17 @@ const LIMIT = /^(?:limit|sum insured|max(?:imum|\.)? payout)\b/
 const LATITUDE = /^lat(?:itude)?(?: ?\((?:°|deg|degrees)\))?$/
 const LONGITUDE = /^(?:lon|long|lng|longitude)(?: ?\((?:°|deg|degrees)\))?$/
 
+/** Where no header names the places, one of these does. Stored designs have the usual ones, so they are read as they were. */
+const OTHER_PLACE = /^(?:country|island|territory|state|member|province|region|county|town|city|community)(?: name)?$/
+const OTHER_ACCOUNT = /^(?:wallet|(?:wallet|account|payout) address|address)$/
+
+/** Reads `-61.85`, and also `61.85° W` if the table may have that form. */
+function readDegrees(text = 'none', hasHemispheres: boolean): number {
+  const [, size, hemisphere = ''] = /^(\d+(?:[.,]\d+)?) ?°? ?([NSEW])$/i.exec(text) ?? []
+  if (!size || !hasHemispheres) return Number(text.replace(',', '.'))
+  return Number(size.replace(',', '.')) * (/[SW]/i.test(hemisphere) ? -1 : 1)
+}
+
 /** Spreadsheets write 150.5 as 1.505E+02. */
 const withoutExponent = (text: string | undefined): string | undefined =>
   text !== undefined && /\de[+-]?\d/i.test(text) ? (plainNumber(text, '.') ?? text) : text
@@ -30,7 +41,9 @@ export function readPlacesTable(
   phases: readonly WrittenPhase[],
   hasEvents = false,
 ): WrittenPlace[] {
-  const dialect = dialectOf(text, names => names.some(name => PLACE.test(name)))
+  const usual = dialectOf(text, names => names.some(name => PLACE.test(name)))
+  const dialect =
+    usual ?? dialectOf(text, names => [OTHER_PLACE, LATITUDE].every(one => names.some(name => one.test(name))))
   if (dialect === null)
     throw inputError(
       'bad-places',
@@ -38,9 +51,12 @@ export function readPlacesTable(
     )
   const rows: { line: number; fields: readonly string[] }[] = []
   readRecords(text, dialect, (fields, line) => rows.push({ line, fields: fields.map(field => field.trim()) }))
-  const names = (rows.shift()?.fields ?? []).map(plainName)
+  const written = (rows.shift()?.fields ?? []).map(plainName)
+  const names = written.map(name =>
+    !usual && !written.includes('account') && OTHER_ACCOUNT.test(name) ? 'account' : name,
+  )
   const column = (pattern: RegExp) => names.findIndex(name => pattern.test(name))
-  const [place, station, limit] = [column(PLACE), column(STATION), column(LIMIT)]
+  const [place, station, limit] = [column(usual ? PLACE : OTHER_PLACE), column(STATION), column(LIMIT)]
   const rules = phases.map((phase, n) => {
     const own = phases.length === 1 ? '' : `${plainName(phase.name ?? `phase ${n + 1}`)} `
     const at = (what: string) => names.findIndex(name => name.replace(/ ?\(.*$/, '') === own + what)
@@ -61,7 +77,7 @@ export function readPlacesTable(
     })
     const isSaid = pays.some(rule => rule !== '')
     // A place whose coordinates are not decimal degrees has none, unless a payout can depend on them.
-    const degrees = (pattern: RegExp) => Number(field(column(pattern))?.replace(',', '.'))
+    const degrees = (pattern: RegExp) => readDegrees(field(column(pattern)), hasEvents || !usual)
     const { data: coordinates } = coordinatesSchema.safeParse({
       latitude: degrees(LATITUDE),
       longitude: degrees(LONGITUDE),

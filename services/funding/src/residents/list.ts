@@ -1,5 +1,6 @@
 import { Refusal } from '@nexus/kit/refusal'
 import { orByInput } from '@nexus/kit/remedies'
+import { askOnce } from '@nexus/kit/tables/ask-once'
 import { type ListOptions, openList } from '@nexus/kit/tables/list'
 import { COLUMNS, MAX_RESIDENTS, plainPerson } from '../residents.ts'
 import { createDuplicateCheck } from './duplicates.ts'
@@ -24,7 +25,10 @@ const HOUSEHOLD_HEADINGS = ['household id', 'household number', 'household no', 
 const CARD_HEADINGS = ['id no', 'id no.', 'id number'].flatMap(name => [name, `national ${name}`])
 
 /** Reads the register as offices save it. A household's number counts only where no sheet has one for persons. @throws Refusal */
-export function readRegisterList(bytes: Uint8Array, options: RegisterListOptions = {}) {
+export const readRegisterList = (bytes: Uint8Array, options: RegisterListOptions = {}) =>
+  askOnce(options, one => readTable(bytes, one))
+
+function readTable(bytes: Uint8Array, options: RegisterListOptions) {
   for (const headings of [PERSON_HEADINGS, [...PERSON_HEADINGS, ...HOUSEHOLD_HEADINGS]])
     try {
       return readByHeadings(bytes, headings, options)

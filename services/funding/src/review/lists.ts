@@ -2,6 +2,7 @@
 
 import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { accountOf } from '@nexus/kit/tables/account'
+import { askOnce } from '@nexus/kit/tables/ask-once'
 import { columnName } from '@nexus/kit/tables/header'
 import { labelOf } from '@nexus/kit/tables/header-words'
 import { hasExtraCells, type ListOptions, openList } from '@nexus/kit/tables/list'
@@ -60,11 +61,15 @@ export interface DecisionListOptions extends ListOptions {
 }
 
 /** A row without a decision is left for later. @throws Refusal that names every bad row */
-export function readDecisions(bytes: Uint8Array, options: DecisionListOptions = {}): Decision[] {
+export const readDecisions = (bytes: Uint8Array, options: DecisionListOptions = {}): Decision[] =>
+  askOnce(options, one => readDecisionTable(bytes, one))
+
+function readDecisionTable(bytes: Uint8Array, options: DecisionListOptions): Decision[] {
   const columns = {
     applicant: {
       names: ['applicant', ...ACCOUNTS, 'recipient'],
       role: 'account',
+      form: 'address',
       ifMissing: 'no column of applicants: call it "applicant" in the header',
     },
     decision: {
@@ -115,11 +120,15 @@ export interface ListedDonor {
  * The rows that are marked in the column `remove`. A list without it counts whole, but only if no other column could be a choice.
  * @throws Refusal that names every bad row
  */
-export function readRemovals(bytes: Uint8Array, options: ListOptions = {}): ListedDonor[] {
+export const readRemovals = (bytes: Uint8Array, options: ListOptions = {}): ListedDonor[] =>
+  askOnce(options, one => readRemovalTable(bytes, one))
+
+function readRemovalTable(bytes: Uint8Array, options: ListOptions): ListedDonor[] {
   const columns = {
     account: {
       names: ['donor', 'voter', 'contributor', ...ACCOUNTS],
       role: 'account',
+      form: 'address',
       ifMissing: 'no column of accounts: call it "account" in the header',
     },
     remove: { names: ['remove', 'remove?'], role: 'mark', meaning: readMark },

@@ -1,14 +1,12 @@
 /** Reads a table of payees from CSV or a workbook. Only accounts and amounts leave it, so names stay off the chain. */
-import { type Asset, amountText } from '@nexus/actions/asset'
-import { sumAssets } from '@nexus/kit/bigint'
+import type { Asset } from '@nexus/actions/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import { excerpt, Refusal } from '@nexus/kit/refusal'
-import { accountOf } from '@nexus/kit/tables/account'
-import { formatLines } from '@nexus/kit/tables/bad-rows'
-import { headerCandidates, type NamedHeader } from '@nexus/kit/tables/header'
+import { accountOf, type KnownAccounts, markUnchecked } from '@nexus/kit/tables/account'
+import { askOnce } from '@nexus/kit/tables/ask-once'
 import { wordsOf } from '@nexus/kit/tables/header-words'
-import { hasExtraCells, type ListOptions, type ListRow, openList, tidy } from '@nexus/kit/tables/list'
+import { hasExtraCells, isTokenOf, type ListOptions, type ListRow, openList } from '@nexus/kit/tables/list'
 import { agreedMarkOf } from '@nexus/kit/tables/list-amounts'
 import { plainNumber } from '@nexus/kit/tables/numbers'
 import { plainWords } from '@nexus/kit/tables/words'
@@ -19,8 +17,6 @@ import { type Payment, requirePayable } from './payments.ts'
 const MAX_ROWS = 10_000
 
 const UNIT_IN_HEADER = /\s*(?:\((.+)\)|\[(.+)\]| in (\S+))$/i
-const ADDRESS = /^0x[\da-f]{40}$/i
-const TOTAL = /^(grand |sub-?)?(total|sum):?$/i
 const DOLLARS = /^(usd|us\$|\$)$/i
 
 const spell = (field: string): string => wordsOf(field).join(' ')
@@ -35,6 +31,7 @@ const columns = {
       cuenta, endereço, carteira, conta, anwani, akaunti, العنوان, المحفظة, الحساب, አድራሻ`),
     spellings: [spell],
     role: 'account',
+    form: 'address',
     ifMissing: 'there is no column of accounts: call it "address"',
   },
   amount: {
@@ -43,6 +40,7 @@ const columns = {
     ),
     spellings: [withoutUnit],
     role: 'amount',
+    form: 'amount',
     ifMissing: 'there is no column of amounts: call it "amount"',
   },
   token: {
@@ -54,9 +52,8 @@ const columns = {
   },
 } as const
 type Row = ListRow<keyof typeof columns>
-type Header = NamedHeader<keyof typeof columns>
 
-export interface PayeeTableOptions extends Omit<ListOptions, 'onWarning' | 'onDoubt'> {
+export interface PayeeTableOptions extends Omit<ListOptions, 'onWarning' | 'onDoubt'>, KnownAccounts {
   /** The tokens that rows can name. */
   tokens: readonly Asset[]
   /** For rows that name none. By default it is the only one of `tokens`. */
@@ -76,7 +73,7 @@ function splitAmount(text: string): { value: string; unit: string | undefined } 
 }
 
 const defaultToken = ({ tokens, token }: PayeeTableOptions) => token ?? (tokens.length === 1 ? tokens[0] : undefined)
-const isDollar = ({ symbol }: Asset): boolean => /usd|dai$/i.test(symbol)
+const isDollar = ({ symbol }: Asset): boolean => isTokenOf(symbol, 'USD')
 
 function findToken({ tokens }: PayeeTableOptions, text: string): Asset | undefined {
   return tokens.find(one => [one.symbol, one.address].some(name => name.toLowerCase() === text.toLowerCase()))
@@ -101,40 +98,30 @@ function chooseToken(options: PayeeTableOptions, named: readonly string[], line:
   return chosen
 }
 
-const isTotal = ({ cell, fields }: Row): boolean =>
-  (cell('account') === '' || TOTAL.test(cell('account'))) && fields.some(field => TOTAL.test(tidy(field)))
-
-/** Sorting a sheet can move its header below some payees, who would then count as its title. */
-function requireHeaderFirst(text: string, { headerLine, delimiter, places }: Header): void {
-  const cellOf = (fields: readonly string[], column: 'account' | 'amount') => tidy(fields[places.get(column) ?? -1])
-  for (const above of headerCandidates(text)) {
-    if (above.headerLine >= headerLine) return
-    const isPayee = ADDRESS.test(cellOf(above.fields, 'account')) && /\d/.test(cellOf(above.fields, 'amount'))
-    if (above.delimiter === delimiter && isPayee)
-      throw refuse(above.headerLine, `this payee is above the header: move line ${headerLine} to the top`)
-  }
-}
-
-function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (message: string) => void): Payment[] {
-  const onWarning = ({ message }: { message: string }) => warn(message)
+function readPayments(bytes: Uint8Array, options: PayeeTableOptions & ListOptions): Payment[] {
   const meaning = (text: string) => (text === '' ? defaultToken(options) : findToken(options, text))?.address ?? text
-  const { table, header, isWorkbook, eachRow, readRows } = openList(
+  const { header, isWorkbook, eachRow, readRows } = openList(
     bytes,
     {
       noun: 'payees',
       maxRows: MAX_ROWS,
       columns: { ...columns, token: { ...columns.token, meaning } },
       readsStatuses: true,
-      hasOwnNotes: true,
+      symbols: (options.token ? [options.token] : options.tokens).map(({ symbol }) => symbol),
+      markRow: ({ cell }) => markUnchecked(cell('account'), options),
     },
-    { ...options, onWarning },
+    options,
   )
-  requireHeaderFirst(table.start, header)
   const amounts: { line: number; value: string }[] = []
   eachRow(({ line, cell }) => amounts.push({ line, value: splitAmount(cell('amount')).value }))
-  const mark = agreedMarkOf(amounts, 'amount', isWorkbook && header.delimiter !== ';')
+  const mark = agreedMarkOf(amounts, 'amount', isWorkbook && header.delimiter !== ';', options.decimalMark)
   const amountHeader = header.names[header.places.get('amount') ?? -1] ?? ''
-  const headerUnit = UNIT_IN_HEADER.exec(amountHeader.trim())?.slice(1).find(Boolean)
+  const stated = UNIT_IN_HEADER.exec(amountHeader.trim())?.slice(1).find(Boolean)
+  // In a header that the person has chosen, other words can stand in brackets. The reading has checked it for currencies.
+  const headerUnit =
+    options.columns?.['amount'] && !/^[A-Z$]{1,5}$/.test(`${stated}`) && !findToken(options, `${stated}`)
+      ? undefined
+      : stated
   const hasTokenColumn = header.places.get('token') !== -1
 
   function readAssets({ line, cell }: Row, token: Asset): bigint {
@@ -149,45 +136,29 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
 
   const payments: Payment[] = []
   const lines = new Map<string, number>()
-  const unchecked: number[] = []
-  const totals: { row: Row; count: number }[] = []
-  let last: Asset | undefined
-  readRows(row => {
-    const { line, cell, fields } = row
-    if (hasExtraCells(fields, header))
-      throw refuse(line, 'it has more cells than the header: put an amount with a comma in quotes')
-    if (isTotal(row)) return void totals.push({ row, count: payments.length })
-    const to = getAddress(accountOf(cell('account'), line))
-    // Other programs mean the chain's own currency by an empty cell.
-    if (hasTokenColumn && cell('token') === '') throw refuse(line, 'the token is empty: fill it in')
-    const named = [headerUnit, splitAmount(cell('amount')).unit, cell('token')].flatMap(one => one || [])
-    const token = chooseToken(options, named, line)
-    const assets = readAssets(row, token)
-    if (assets <= 0n) throw refuse(line, 'the amount must be more than 0: correct it, or remove the row')
-    // A second row of an account is often the correction of the first.
-    const earlier = lines.get(`${to} ${token.address}`)
-    if (earlier)
-      throw refuse(line, `it pays the same account as line ${earlier}: remove one, or add both up in one row`)
-    lines.set(`${to} ${token.address}`, line)
-    payments.push({ asset: token.address, to, assets })
-    if (cell('account') !== to) unchecked.push(line)
-    last = token
-  })
-  // A total stands for all rows, or for those since the total before it. Anything else may be a payee without an account.
-  for (const [n, { row, count }] of totals.entries()) {
-    const token = last
-    if (!token || payments.some(({ asset }) => asset !== token.address)) {
-      warn(`line ${row.line} is a total, and is neither paid nor checked`)
-      continue
-    }
-    const [all, part] = [sumAssets(payments), sumAssets(payments.slice(totals[n - 1]?.count, count))]
-    if (![all, part].includes(readAssets(row, token)))
-      throw refuse(row.line, `the total differs from the sum of the rows, which is ${amountText(part || all, token)}`)
-  }
-  if (unchecked.length > 0)
-    warn(
-      `these lines have an address without a checksum, so a typing error would go unnoticed: ${formatLines(unchecked)}`,
-    )
+  // A total of several tokens means nothing.
+  const checksTotals = () => new Set(payments.map(({ asset }) => asset)).size === 1
+  readRows(
+    row => {
+      const { line, cell, fields } = row
+      if (hasExtraCells(fields, header))
+        throw refuse(line, 'it has more cells than the header: put an amount with a comma in quotes')
+      const to = getAddress(accountOf(cell('account'), line))
+      // Other programs mean the chain's own currency by an empty cell.
+      if (hasTokenColumn && cell('token') === '') throw refuse(line, 'the token is empty: fill it in')
+      const named = [headerUnit, splitAmount(cell('amount')).unit, cell('token')].flatMap(one => one || [])
+      const token = chooseToken(options, named, line)
+      const assets = readAssets(row, token)
+      if (assets <= 0n) throw refuse(line, 'the amount must be more than 0: correct it, or remove the row')
+      // A second row of an account is often the correction of the first.
+      const earlier = lines.get(`${to} ${token.address}`)
+      if (earlier)
+        throw refuse(line, `it pays the same account as line ${earlier}: remove one, or add both up in one row`)
+      lines.set(`${to} ${token.address}`, line)
+      payments.push({ asset: token.address, to, assets })
+    },
+    { checksTotals },
+  )
   return payments
 }
 
@@ -198,7 +169,8 @@ export function readPayeeTable(
 ): { payments: Payment[]; warnings: string[] } {
   const warnings: string[] = []
   try {
-    const payments = readPayments(bytes, options, message => warnings.push(message))
+    const onWarning = ({ message }: { message: string }) => void warnings.push(message)
+    const payments = askOnce({ ...options, onWarning }, one => readPayments(bytes, one))
     requirePayable(payments)
     return { payments, warnings }
   } catch (error) {

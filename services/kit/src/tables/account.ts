@@ -1,6 +1,7 @@
-import { validate } from 'ox/Address'
+import { checksum, validate } from 'ox/Address'
 import type { Address } from 'viem'
 import { excerpt, Refusal } from '../refusal.ts'
+import { type Mark, NO_CHECKSUM } from './workbook-marks.ts'
 
 /** In small letters. Mixed letters are a checksum, which has to fit. */
 export function accountOf(text: string, line: number): Address {
@@ -14,4 +15,15 @@ export function accountOf(text: string, line: number): Address {
   if (isMixed && !validate(`0x${digits}`)) throw refuse(`"${text}" has a typing error: its checksum is wrong`)
   if (/^0x0+$/.test(account)) throw refuse('the account is zero, which belongs to nobody')
   return account
+}
+
+/** Returns the mark of an address that has no checksum, unless it is known to be in use. */
+export function markUnchecked(text: string, { isKnown }: KnownAccounts): Mark | undefined {
+  const isUnchecked = /^0x([\da-f]{40}|[\dA-F]{40})$/.test(text) && checksum(text) !== text
+  return isUnchecked && !isKnown?.(`0x${text.slice(2).toLowerCase()}`) ? { column: NO_CHECKSUM, value: '' } : undefined
+}
+
+export interface KnownAccounts {
+  /** Says whether the chain has seen an account, which is in small letters. It then needs no checksum. */
+  isKnown?: ((account: Address) => boolean | undefined) | undefined
 }

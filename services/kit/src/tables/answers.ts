@@ -1,16 +1,83 @@
-/** The answers that a list's refusal can ask for, for pages that offer them in place of options. */
+/** What a person can answer about a list, and how her answers are kept for the next one. */
+import { hmac } from '@noble/hashes/hmac.js'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js'
+import type { DecimalMark } from './numbers.ts'
+import { plainWords } from './words.ts'
 
 export interface ListAnswers {
   /** The sheet of a workbook, if several have a list. */
   sheet?: string | undefined
   /** That of a text file, such as `windows-1256`. The default is UTF-8. */
   encoding?: string | undefined
-  /** The columns that are harmless, although they look like a status, a remark or a column that is read. */
+  /** The header of each field that the person has chosen. An empty one says that the list has no such column. */
+  columns?: Readonly<Partial<Record<string, string>>> | undefined
+  /** What stands before the decimals of amounts, if the list leaves that open. */
+  decimalMark?: DecimalMark | undefined
+  /** The columns whose values in this file are harmless. An empty name takes earlier answers back. */
   ignoreColumn?: readonly string[] | undefined
+  /** The groups of rows that count, each as `nameRows` spells it. */
+  includeRows?: readonly string[] | undefined
+  /** The groups of rows that do not count. */
+  excludeRows?: readonly string[] | undefined
 }
 
-/** Where answers about columns are kept, by the header of their table. */
+/** Names the rows that have a value in a column or a mark. Without a value, it names those that have any entry there. */
+export const nameRows = (column: string, value?: string): string =>
+  value === undefined ? column : `${column}=${value}`
+export const nameLine = (line: number): string => `(line ${line})`
+
+/** Returns both sets of answers as one. The later one wins where they differ. */
+export function mergeAnswers<Answers extends ListAnswers>(earlier: Answers, later: ListAnswers): Answers {
+  const join = (key: 'ignoreColumn' | 'includeRows' | 'excludeRows', opposite: readonly string[] = []) => {
+    const all = new Set([...(earlier[key] ?? []).filter(one => !opposite.includes(one)), ...(later[key] ?? [])])
+    return earlier[key] || later[key] ? { [key]: [...all] } : {}
+  }
+  return {
+    ...earlier,
+    ...later,
+    ...(later.columns && { columns: { ...earlier.columns, ...later.columns } }),
+    ...join('ignoreColumn'),
+    ...join('includeRows', later.excludeRows),
+    ...join('excludeRows', later.includeRows),
+  }
+}
+
+/** Where answers are kept, by the header of their table. Only `openKept` knows what the entries mean. */
 export interface KeptAnswers {
   get(header: string): readonly string[] | undefined
-  set(header: string, columns: readonly string[]): unknown
+  set(header: string, entries: readonly string[]): unknown
 }
+
+/** Makes two spellings of a cell equal. A sign without a word, such as a tick, stays. */
+export const plainValue = (text: string): string => plainWords(text) || text.trim()
+
+/** A `remark` is a value that raised a doubt. Beside a `choice`, every other value of its column raises one. */
+export type KeptKind = 'remark' | 'choice'
+
+/**
+ * Reads the kept answers about a table. An entry has its kind, a column and a keyed hash of the value, with tabs between them.
+ * Format version 9 kept only the name of a column.
+ * @param secret a part of the key that is not kept beside the entries
+ */
+export function openKept(entries: readonly string[], secret = '') {
+  const all = new Set(entries)
+  const salt = entries.find(one => one.startsWith('salt\t')) ?? `salt\t${bytesToHex(randomBytes(16))}`
+  const key = utf8ToBytes(secret + salt)
+  const entryOf = (kind: KeptKind, column: string, value: string) =>
+    `${kind}\t${plainValue(column)}\t${bytesToHex(hmac(sha256, key, utf8ToBytes(plainValue(value)))).slice(0, 16)}`
+  const prefixes = new Set(entries.map(one => one.split('\t', 2).join('\t')))
+  const hasKind = (kind: KeptKind | 'any', column: string) => prefixes.has(`${kind}\t${plainValue(column)}`)
+  const named = new Set(entries.filter(one => !one.includes('\t')).map(plainValue))
+  return {
+    hasKind,
+    /** Whether an earlier release kept this column as harmless. */
+    hasName: (column: string) => named.has(plainValue(column)),
+    hasValue: (kind: KeptKind, column: string, value: string) =>
+      hasKind(kind, column) && all.has(entryOf(kind, column, value)),
+    addValue: (kind: KeptKind, column: string, value: string) => void all.add(salt).add(entryOf(kind, column, value)),
+    addAny: (column: string) => void all.add(`any\t${plainValue(column)}`),
+    list: (): string[] => [...all],
+  }
+}
+export type Kept = ReturnType<typeof openKept>

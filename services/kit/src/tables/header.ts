@@ -3,6 +3,8 @@
 import { excerpt, Refusal } from '../refusal.ts'
 import type { Remedy } from '../remedies.ts'
 import { type Dialect, plainName } from './dialect.ts'
+import { findLabels } from './header-words.ts'
+import type { ColumnForm } from './propose-columns.ts'
 import { recordAt } from './records.ts'
 import type { Role, RoleColumn } from './rival-columns.ts'
 
@@ -63,6 +65,8 @@ export interface ColumnSpec {
   chosen?: string | undefined
   /** What it decides. An unread column that could hold the same stops the list, unless the user has chosen this one. */
   role?: Role
+  /** What its cells look like. By this, a column with an unknown header is proposed. */
+  form?: ColumnForm
   /** As in `RoleColumn`. */
   meaning?: RoleColumn['meaning']
   /** The error for a list without it. An optional column has none. */
@@ -82,12 +86,16 @@ export interface NamedHeader<Column extends string> extends ListHeader {
 export const columnName = (field: string): string => plainName(field).replace(/[_-]/g, ' ')
 
 /** The first line that has the most required columns. Null if no line has any. */
-export function findColumns<Column extends string>(text: string, columns: Columns<Column>): NamedHeader<Column> | null {
+export function findColumns<Column extends string>(
+  text: string,
+  columns: Columns<Column>,
+  only?: Dialect['delimiter'],
+): NamedHeader<Column> | null {
   const all = listColumns(columns)
   const required = all.filter(column => columns[column].ifMissing !== undefined)
   let best: NamedHeader<Column> | null = null
   let bestScore = 0
-  for (const { delimiter, headerLine, fields } of headerCandidates(text)) {
+  for (const { delimiter, headerLine, fields } of headerCandidates(text, only && (() => [only]))) {
     const places = new Map(all.map(column => [column, findPlace(fields, columns[column])]))
     const missing = required.filter(column => places.get(column) === -1)
     // Blanks count less than a delimiter, because they also separate the words of a title such as "Phone list".
@@ -104,7 +112,11 @@ export const listColumns = <Column extends string>(columns: Columns<Column>) => 
 
 function findPlace(fields: readonly string[], spec: ColumnSpec): number {
   const { names, chosen, isLeftmost, spellings = [plainName, columnName] } = spec
-  if (chosen !== undefined) return fields.map(plainName).indexOf(plainName(chosen))
+  if (chosen === '') return -1
+  if (chosen !== undefined) {
+    const place = fields.map(plainName).indexOf(plainName(chosen))
+    return place === -1 && /^column \d+$/.test(chosen) ? (findLabels(fields, [chosen])[0] ?? -1) : place
+  }
   for (const header of spellings.map(spell => fields.map(spell))) {
     const found = isLeftmost ? header.find(name => names.includes(name)) : names.find(name => header.includes(name))
     if (found !== undefined) return header.indexOf(found)
@@ -119,7 +131,7 @@ export function requireColumns<Column extends string>(
 ): NamedHeader<Column> {
   if (header?.missing.length === 0) return header
   const [first] = (header?.missing ?? listColumns(columns)).map(column => columns[column])
-  if (first?.chosen === undefined)
+  if (!first?.chosen)
     throw new Refusal('no-column', first?.ifMissing ?? 'there is no header', {}, { remedies: first?.remedies ?? [] })
   throw new Refusal('no-column', `no column is called "${excerpt(first.chosen)}": check the name in the header`)
 }

@@ -29,30 +29,35 @@ const excludes = (heading: string): boolean =>
   (saysStop(heading) && !CONDITION.test(plainWords(heading))) ||
   listPhrases(heading).some(phrase => isHeld(phrase) || isWaiting(phrase) || isDepartureRemark(phrase))
 
-const isFilled = (field: string): boolean => field !== ''
+const admits = (heading: string): boolean => listPhrases(heading).some(isAdmitted)
+
+/** Says whether a text alone in its row tells if the rows below it count. */
+export const isSectionHeading = (text: string): boolean => excludes(text) || admits(text)
 
 /**
- * Follows one pass over a list's rows. A heading is a row with one cell. One that excludes holds until one such as "Approved".
+ * A heading that excludes holds until one such as "Approved".
  * @param start the list's text, at least up to its header
+ * @param headings the cells of the lines below the header that are no rows
  * @returns a function that gives the line of the title or heading that excludes a row
  */
-export function followHeadings(start: string, { delimiter, headerLine, names }: ListHeader) {
-  let excludedBy: number | undefined
-  function read(heading: string, line: number): void {
-    if (excludes(heading)) excludedBy = line
-    else if (line > headerLine && listPhrases(heading).some(isAdmitted)) excludedBy = undefined
-  }
+export function followHeadings(
+  start: string,
+  { delimiter, headerLine }: ListHeader,
+  headings: ReadonlyMap<number, readonly string[]>,
+) {
+  const changes: { line: number; isExcluded: boolean }[] = []
   for (const [n, text] of start.split('\n', headerLine - 1).entries()) {
-    const cells = (recordAt(text, 0, delimiter) ?? [text]).filter(isFilled)
+    const cells = (recordAt(text, 0, delimiter) ?? [text]).filter(Boolean)
     // "Rejected,3" is a summary.
-    if (!cells.some(cell => /^\d+$/.test(cell))) read(cells.join(delimiter === ' ' ? ' ' : ', '), n + 1)
+    const isTitle = !cells.some(cell => /^\d+$/.test(cell))
+    if (isTitle && excludes(cells.join(delimiter === ' ' ? ' ' : ', '))) changes.push({ line: n + 1, isExcluded: true })
   }
-  return (fields: readonly string[], line: number): number | undefined => {
-    const first = fields.findIndex(isFilled)
-    if (names.length > 1 && first === fields.findLastIndex(isFilled)) read(fields[first] ?? '', line)
-    return excludedBy === line ? undefined : excludedBy
+  for (const [line, fields] of headings) {
+    const [text = '', other] = fields.filter(Boolean)
+    if (other === undefined && isSectionHeading(text)) changes.push({ line, isExcluded: excludes(text) })
+  }
+  return (row: number): number | undefined => {
+    const last = changes.findLast(({ line }) => line < row)
+    return last?.isExcluded ? last.line : undefined
   }
 }
-
-export const describeHeading = (line: number): string =>
-  `the heading in line ${line} excludes the rows below it: remove them, or change the heading if they count`

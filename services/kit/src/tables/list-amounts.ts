@@ -1,6 +1,7 @@
 /** What can make a list's amounts a thousand times too small: a comma that splits a cell, a header in thousands, and a mark that is read wrongly. */
 
 import { excerpt, Refusal } from '../refusal.ts'
+import { proposing } from './ask-once.ts'
 import type { ListHeader } from './header.ts'
 import { headerWith, isRemarks, namesCount, namesMoney, namesOtherNumber } from './header-words.ts'
 import { type DecimalMark, decimalMarkOf } from './numbers.ts'
@@ -93,6 +94,31 @@ interface Cell {
  * @throws Refusal `ambiguous-number`
  */
 export function markOf(cells: readonly Cell[], what: string): DecimalMark {
+  try {
+    return findMark(cells, what)
+  } catch (error) {
+    throw error instanceof Refusal
+      ? proposing(error, { decimalMark: guessMark(cells.map(({ value }) => value)) })
+      : error
+  }
+}
+
+const GROUPS = /^[1-9]\d{0,2}([.,])(\d{3}\1)*\d{3}$/
+
+/** Returns the likelier decimal mark: before exactly three digits, a mark more often separates thousands. */
+export function guessMark(numbers: Iterable<string>): DecimalMark {
+  let guess: DecimalMark = '.'
+  for (const number of numbers) {
+    const at = Math.max(number.lastIndexOf('.'), number.lastIndexOf(','))
+    if (at < 0) continue
+    const isPoint = number[at] === '.'
+    if (!GROUPS.test(number)) return isPoint ? '.' : ','
+    guess = isPoint ? ',' : '.'
+  }
+  return guess
+}
+
+function findMark(cells: readonly Cell[], what: string): DecimalMark {
   const mark = decimalMarkOf(cells)
   const withPoint = cells.filter(({ value }) => value.includes('.'))
   const [unclear] = withPoint
@@ -109,9 +135,17 @@ export function markOf(cells: readonly Cell[], what: string): DecimalMark {
 /**
  * As `markOf`, for a list that cannot hold a row back. One mistyped `1,20` must not turn each `1,200` into 1.2.
  * @param isWorkbook a workbook stores its numbers with a point, wherever it was made
+ * @param given the person's answer, which counts if the cells leave the mark open
  * @throws Refusal `ambiguous-number`
  */
-export function agreedMarkOf(cells: readonly Cell[], what: string, isWorkbook = false): DecimalMark {
+export function agreedMarkOf(
+  cells: readonly Cell[],
+  what: string,
+  isWorkbook = false,
+  given?: DecimalMark,
+): DecimalMark {
+  const isOpen = given && cells.every(({ value }) => !/[.,]/.test(value) || GROUPS.test(value))
+  if (isOpen && new Set(cells.flatMap(({ value }) => /[.,]/.exec(value) ?? [])).size < 2) return given
   const mark = isWorkbook ? decimalMarkOf(cells) : markOf(cells, what)
   const thousands = new RegExp(`^[1-9]\\d{0,2}[${mark}]\\d{3}$`)
   const marked = cells.filter(({ value }) => value.includes(mark))

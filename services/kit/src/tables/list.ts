@@ -1,21 +1,26 @@
-/** Reads a list of people or accounts. Callers name their columns and check their cells. */
+/** Reads a list of people or accounts that is taken whole or not at all. Callers name their columns and check their cells. */
 
-import { excerpt, Refusal } from '../refusal.ts'
-import type { KeptAnswers, ListAnswers } from './answers.ts'
+import { getOrInsert } from '../maps.ts'
+import { excerpt, quoteNames, Refusal } from '../refusal.ts'
+import { type KeptAnswers, type ListAnswers, mergeAnswers, openKept } from './answers.ts'
+import { proposing, type Trial } from './ask-once.ts'
 import { type BadRow, formatLines, MAX_BAD_ROWS, refuseBadRows } from './bad-rows.ts'
+import { findCurrencies, listCurrencies } from './currencies.ts'
+import { isDestination, openBody } from './extent.ts'
 import { type Columns, findColumns, type ListHeader, listColumns, type NamedHeader, requireColumns } from './header.ts'
-import { findLabels, isRemarks, labelOf } from './header-words.ts'
-import { describeHeading, followHeadings } from './headings.ts'
+import { labelOf } from './header-words.ts'
 import { createSplitCheck, requireWholeAmounts, SPLIT_AMOUNT } from './list-amounts.ts'
+import { guessHeader, proposeColumns } from './propose-columns.ts'
+import { type Doubt, describeMark, type ListLayout, openReading } from './reading.ts'
 import type { Visit } from './records.ts'
-import { describeRivals, findRivals, type RoleColumn } from './rival-columns.ts'
+import { describeRivals, type RoleColumn } from './rival-columns.ts'
 import { chooseSheet, type ListWarning } from './sheets.ts'
-import { createStatusCheck, type Objection } from './statuses.ts'
-import { type EachRecord, recordsBelow, type Table, textTable } from './table.ts'
+import { recordsBelow, type Table, textTable } from './table.ts'
 import { plainWords } from './words.ts'
+import type { Mark } from './workbook-marks.ts'
 
-export interface ListOptions extends ListAnswers {
-  /** Keeps `ignoreColumn` for the next table with this header. */
+export interface ListOptions extends ListAnswers, Trial {
+  /** Keeps the accepted values for the next table with this header. */
   kept?: KeptAnswers | undefined
   /** For a list that is in force already: doubtful rows and columns do not stop it, and this is told of them. */
   onDoubt?: ((warning: ListWarning) => void) | undefined
@@ -32,10 +37,18 @@ export interface RowLimit {
 
 export interface ListSpec<Column extends string> extends RowLimit {
   columns: Columns<Column>
-  /** Reads what the rows say of their people, in statuses, remarks and columns of yes and no. */
-  readsStatuses?: boolean
-  /** Its remarks say what each payment is for, so only a word that excludes counts in them. */
-  hasOwnNotes?: boolean
+  /** Reads what the rows say of their people, in statuses, remarks and columns of yes and no. Gifts have only remarks and refunds. */
+  readsStatuses?: boolean | 'of gifts'
+  /** The symbols of the tokens that the amounts can be in. A title that names another currency then stops the list. */
+  symbols?: readonly string[]
+  /** Finds a header that the names of `columns` do not show. */
+  findHeader?(text: string): NamedHeader<Column> | null
+  /** Says whether a line names somebody. The default is that it has an account. */
+  hasPayee?(row: ListRow<Column>): boolean
+  /** Returns what only this kind of list sets apart. Each pass asks again. */
+  markRow?(row: ListRow<Column>, header: NamedHeader<Column>): Mark | undefined
+  /** The places of other columns that the caller reads. */
+  listRead?(header: NamedHeader<Column>): readonly number[]
 }
 
 export interface ListRow<Column> {
@@ -54,6 +67,81 @@ export const tidy = (field = ''): string => field.replace(/[\u200b-\u200d\u2060\
 export const hasExtraCells = (fields: readonly string[], { names }: ListHeader): boolean =>
   fields.length > names.length && fields.slice(names.length).some(field => tidy(field) !== '')
 
+/** Says whether a token's symbol stands for a currency, as USDC and DAI do for the dollar. */
+export const isTokenOf = (symbol: string, code: string): boolean =>
+  symbol.toUpperCase().replace(/DAI$/, 'USD').includes(code)
+
+/** @throws Refusal `no-column` for a field that the list does not have */
+function withChosen<Column extends string>(
+  columns: Columns<Column>,
+  chosen: ListAnswers['columns'] = {},
+): Columns<Column> {
+  const fields = listColumns(columns).filter(column => columns[column].names.length > 0)
+  const unknown = Object.keys(chosen).find(field => !fields.some(column => column === field))
+  if (unknown !== undefined)
+    throw new Refusal('no-column', `this list has no field "${excerpt(unknown)}": use ${quoteNames(fields, ' or ')}`)
+  const named = fields.flatMap(field =>
+    chosen[field] === undefined ? [] : [[field, { ...columns[field], chosen: chosen[field] }]],
+  )
+  return { ...columns, ...Object.fromEntries(named) }
+}
+
+/** Proposes the required columns that a text lacks, if its cells show them all. */
+function proposeMissing<Column extends string>(text: string, columns: Columns<Column>): ListAnswers | undefined {
+  const header = guessHeader(text)
+  if (!header) return undefined
+  const known = findColumns(text.split('\n')[header.headerLine - 1] ?? '', columns, header.delimiter)
+  const missing = listColumns(columns).filter(one => columns[one].ifMissing && (known?.places.get(one) ?? -1) === -1)
+  const wanted = missing.flatMap(column => {
+    const { form, chosen } = columns[column]
+    return form && chosen === undefined ? [[column, form] as const] : []
+  })
+  const proposed = proposeColumns(text, header, wanted, [...(known?.places.values() ?? [])])
+  return missing.every(column => proposed[column]) ? { columns: proposed } : undefined
+}
+
+function openSheet<Column extends string>(source: Uint8Array | Table, spec: ListSpec<Column>, options: ListOptions) {
+  const columns = withChosen(spec.columns, options.columns)
+  const findHeader = (text: string) => spec.findHeader?.(text) ?? findColumns(text, columns)
+  const isUnit = (text: string) => spec.symbols !== undefined && listCurrencies(text).length > 0
+  const { text, header, ...sheet } =
+    'visitRecords' in source
+      ? { text: source.start, header: findHeader(source.start), isWorkbook: false, marks: new Map(), warnings: [] }
+      : chooseSheet(source, { findHeader, isUnit, sheet: options.sheet, encoding: options.encoding })
+  try {
+    const whole = 'visitRecords' in source ? source : textTable(text)
+    return { ...sheet, whole, columns, header: requireColumns(header, columns) }
+  } catch (error) {
+    throw error instanceof Refusal ? proposing(error, () => proposeMissing(text, columns)) : error
+  }
+}
+
+/** Checks the scale and the currency that the title and the header of the amounts name. @throws Refusal `ambiguous-number`, `other-currency` */
+function requireUnit(
+  title: string,
+  amountHeader: string,
+  line: number,
+  symbols: readonly string[] | undefined,
+  namesToken: boolean,
+): void {
+  requireWholeAmounts(amountHeader, title, line)
+  const isOwn = (codes: readonly string[]) => codes.some(code => symbols?.some(symbol => isTokenOf(symbol, code)))
+  const own = findCurrencies(amountHeader).codes
+  const named = (text: string) => symbols?.some(symbol => text.toLowerCase().includes(symbol.toLowerCase()))
+  if (!symbols || named(amountHeader) || isOwn(own)) return
+  const codes = own.length > 0 ? own : namesToken ? [] : findCurrencies(title).codes
+  if (codes.length === 0 || isOwn(codes)) return
+  const [symbol] = symbols
+  const what = `says ${[...new Set(codes)].slice(0, 3).join(' or ')}, but the amounts would be in ${symbols.join(' or ')}: convert them`
+  throw own.length > 0
+    ? new Refusal('other-currency', `line ${line}: the header "${excerpt(amountHeader)}" ${what}`, { line })
+    : new Refusal(
+        'other-currency',
+        `the text above the header ${what}. If they are in ${symbol}, write "(${symbol})" behind their header`,
+        { line: 1 },
+      )
+}
+
 /**
  * Finds the sheet and the header. It keeps no row, so a `Table` that streams its file stays out of memory.
  * @throws Refusal `no-column`, `which-sheet`, or that of a file that cannot be read
@@ -63,132 +151,153 @@ export function openList<Column extends string>(
   spec: ListSpec<Column>,
   options: ListOptions = {},
 ) {
-  const { sheet, encoding, onDoubt, onWarning = printWarning } = options
-  const findHeader = (text: string) => findColumns(text, spec.columns)
-  const chosen =
-    'visitRecords' in source
-      ? {
-          text: source.start,
-          header: findHeader(source.start),
-          isWorkbook: false,
-          hiddenRows: new Set<number>(),
-          warnings: [],
-        }
-      : chooseSheet(source, { findHeader, sheet, encoding })
-  const table = 'visitRecords' in source ? source : textTable(chosen.text)
-  const header = requireColumns(chosen.header, spec.columns)
+  const { onDoubt, onWarning = printWarning } = options
+  const { whole, columns, header, isWorkbook, marks, warnings } = openSheet(source, spec, options)
+  const { names, places, headerLine } = header
+  const toRow = (fields: readonly string[], line: number): ListRow<Column> => ({
+    line,
+    fields,
+    cell: column => tidy(fields[places.get(column) ?? -1]),
+  })
+  const findField = (role: string) => listColumns(columns).find(column => columns[column].role === role)
+  const findPlace = (role: string) => places.get(findField(role) as Column) ?? -1 // no field has no place
+  const [accountPlace, amountPlace] = [findPlace('account'), findPlace('amount')]
+  const body = openBody(whole, header, {
+    hasPayee: fields =>
+      spec.hasPayee?.(toRow(fields, 0)) ?? (accountPlace === -1 || isDestination(fields[accountPlace])),
+    amountPlace,
+  })
+  const key = `${spec.noun}: ${names.map(plainWords).sort().join()}`
+  // An empty name takes the earlier answers back.
+  const entries = options.ignoreColumn?.includes('') ? [] : (options.kept?.get(key) ?? [])
+  const read = [...places.values(), ...(spec.listRead?.(header) ?? [])]
+  const layout: ListLayout = {
+    header,
+    body,
+    marks,
+    fields: new Map([...places].filter(([column]) => columns[column].names.length > 0)),
+    amountField: findField('amount'),
+    currency: spec.symbols?.length === 1 ? spec.symbols[0] : undefined,
+    decimalMark: options.decimalMark ?? (isWorkbook ? '.' : undefined),
+    roles: listRoles(header, columns, spec),
+    settled: read,
+    statuses: spec.readsStatuses ? { read, hasOnlyRemarks: spec.readsStatuses === 'of gifts' } : undefined,
+    markRow: (fields, line) =>
+      body.readExtent().loose.includes(line)
+        ? { column: '(loose)', value: `${line}` }
+        : spec.markRow?.(toRow(fields, line), header),
+  }
+  const reading = openReading(layout, options, openKept(entries))
+  options.onReading?.(reading.describe)
 
-  /** One pass over the rows. @throws Refusal as `visitRows` */
+  /** One pass over the rows that the person has not left out. @throws Refusal as `visitRows` */
   const eachRow = (visit: (row: ListRow<Column>) => void): void =>
-    visitRows(table, header, spec, (fields, line) =>
-      visit({ line, fields, cell: column => tidy(fields[header.places.get(column) ?? -1]) }),
-    )
+    visitRows(body.table, header, spec, (fields, line) => reading.isLeftOut(fields, line) || visit(toRow(fields, line)))
 
-  /** The last pass. `read` throws a Refusal for a bad row. @throws Refusal that names all of them, with the first one's code */
-  function readRows(read: (row: ListRow<Column>) => void): void {
-    const eachRecord = recordsBelow(table, header)
-    const answers = readAnswers(header, spec, options)
-    const { rivals, findObjections } = openChecks(header, eachRecord, spec, answers)
-    const amounts = listColumns(spec.columns).find(column => spec.columns[column].role === 'amount')
-    const amountPlace = chosen.isWorkbook || !amounts ? -1 : (header.places.get(amounts) ?? -1)
-    const isSplit = createSplitCheck(header, eachRecord, amountPlace)
-    const amountHeader = amounts && header.names[header.places.get(amounts) ?? -1]
-    if (amountHeader && !onDoubt)
-      requireWholeAmounts(amountHeader, table.start.split('\n', header.headerLine - 1).join('\n'), header.headerLine)
-    const findHeading = spec.readsStatuses ? followHeadings(table.start, header) : undefined
+  /** The last pass. `readRow` throws a Refusal for a bad row. @throws Refusal that names all of them, with the first one's code */
+  function readRows(readRow: (row: ListRow<Column>) => void, { checksTotals = (): boolean => true } = {}): void {
+    const isSplit = createSplitCheck(header, recordsBelow(body.table, header), isWorkbook ? -1 : amountPlace)
+    if (!onDoubt) {
+      body.requireHeaderFirst()
+      const title = whole.start.split('\n', headerLine - 1).join('\n')
+      if (amountPlace !== -1)
+        requireUnit(title, names[amountPlace] ?? '', headerLine, spec.symbols, findPlace('token') !== -1)
+    }
+    const { rivals } = reading
     const bad: BadRow[] = []
-    const doubtful = new Set<string>()
+    const doubtful = new Set(rivals.map(({ place }) => labelOf(names, place)))
+    const groups = new Map<string, { doubt: Doubt; count: number }>()
     const tolerated: number[] = []
+    let [rows, counted] = [0, 0]
     if (rivals.length > 0) {
-      const [line, message] = [header.headerLine, describeRivals(header.names, rivals)]
+      const message = describeRivals(names, rivals)
       if (onDoubt) onDoubt({ code: 'unread-column', message })
-      else {
-        const refusal = new Refusal('doubtful-column', `line ${line}: ${message}: keep only the right column`, { line })
-        bad.push({ line, refusal })
-        for (const { place } of rivals) doubtful.add(labelOf(header.names, place))
-      }
+      else
+        bad.push({
+          line: headerLine,
+          refusal: new Refusal('doubtful-column', `line ${headerLine}: ${message}`, { line: headerLine }),
+        })
     }
 
     function findDoubt({ line, fields }: ListRow<Column>): Refusal | undefined {
-      const heading = findHeading?.(fields, line)
-      if (heading) return new Refusal('excluded-person', `line ${line}: ${describeHeading(heading)}`, { line })
-      if (isSplit(fields)) {
-        doubtful.delete(labelOf(header.names, amountPlace + 1))
+      const { doubts } = reading.judge(fields, line)
+      if (doubts[0]?.kind !== 'heading' && isSplit(fields)) {
+        doubtful.delete(labelOf(names, amountPlace + 1))
         return new Refusal('too-many-fields', `line ${line}: ${SPLIT_AMOUNT}`, { line })
       }
-      if (chosen.hiddenRows.has(line)) return new Refusal('hidden-row', `line ${line}: ${HIDDEN}`, { line })
-      const objections = findObjections(fields)
-      for (const { column, kind, isRemark } of objections) if (kind !== 'excluded' || !isRemark) doubtful.add(column)
-      return objections[0] && refuseObjection(line, objections[0])
+      for (const doubt of doubts) {
+        getOrInsert(groups, doubt.rows, () => ({ doubt, count: 0 })).count++
+        if (['remark', 'unknown-status', 'unreviewed', 'new-value'].includes(doubt.kind)) doubtful.add(doubt.column)
+      }
+      return doubts[0] && refuseDoubt(line, doubts[0])
+    }
+    function refuse(): void {
+      try {
+        refuseBadRows(bad, onDoubt ? [] : [...doubtful])
+      } catch (error) {
+        const proposals = [...groups.values()].map(({ doubt, count }) => reading.proposeFor(doubt, 2 * count > rows))
+        throw proposing(error as Refusal, () => proposals.reduce(mergeAnswers, reading.proposeForRivals())) // it throws nothing else
+      }
     }
 
     eachRow(row => {
+      rows++
       try {
         const doubt = findDoubt(row)
         if (doubt && !onDoubt) throw doubt
         if (doubt) tolerated.push(row.line)
-        read(row)
+        readRow(row)
+        counted++
       } catch (refusal) {
         if (!(refusal instanceof Refusal)) throw refusal
-        if (bad.push({ line: row.line, refusal }) >= MAX_BAD_ROWS) refuseBadRows(bad, onDoubt ? [] : [...doubtful])
+        if (bad.push({ line: row.line, refusal }) >= MAX_BAD_ROWS) refuse()
       }
     })
-    refuseBadRows(bad, onDoubt ? [] : [...doubtful])
-    answers.keep()
-    for (const warning of [...chosen.warnings, ...answers.warnings]) onWarning(warning)
+    refuse()
+    if (checksTotals()) reading.requireTotals(layout.currency)
+    if (options.isTrial) return
+    if (counted === 0 && !spec.mayBeEmpty) throw new Refusal('no-rows', `all ${spec.noun} are left out: let some count`)
+    const keptNow = options.kept && reading.listKept(openKept(entries))
+    if (keptNow && keptNow.join() !== (options.kept?.get(key) ?? []).join()) options.kept?.set(key, keptNow)
+    for (const warning of warnings) onWarning(warning)
+    const { keptColumns } = reading
+    if (keptColumns.length > 0) {
+      const message = `${quoteNames(keptColumns, ' and ')} ${keptColumns.length > 1 ? 'count' : 'counts'} as harmless, as you said of an earlier table with this header`
+      onWarning({ code: 'unread-column', message })
+    }
     if (tolerated.length === 0) return
-    const message = `a row counts even if it is hidden, has a remark, or says that its person has died, has left or was refused: check ${tolerated.length > 1 ? 'lines' : 'line'} ${formatLines(tolerated)}`
+    const message = `a row counts even if it is hidden or marked, has a remark, or says that its person has died, has left or was refused: check ${tolerated.length > 1 ? 'lines' : 'line'} ${formatLines(tolerated)}`
     onDoubt?.({ code: 'unknown-status', message })
   }
 
-  return { table, header, isWorkbook: chosen.isWorkbook, eachRow, readRows }
-}
-
-/** The places of the columns that the user has called harmless, now or for an earlier table with this header. @throws Refusal `no-column` */
-function readAnswers({ names }: ListHeader, { noun }: RowLimit, { ignoreColumn = [], kept }: ListOptions) {
-  const given = ignoreColumn.filter(Boolean)
-  const absent = given.find(name => findLabels(names, [name]).includes(-1))
-  if (absent !== undefined)
-    throw new Refusal('no-column', `no column is called "${excerpt(absent)}": check the name in the header`)
-  const key = `${noun}: ${names.map(plainWords).sort().join()}`
-  // An empty name takes the earlier answer back.
-  const earlier = ignoreColumn.includes('') ? [] : (kept?.get(key) ?? []).filter(name => !given.includes(name))
-  const message = `${earlier.map(name => `"${excerpt(name)}"`).join(' and ')} ${earlier.length > 1 ? 'count' : 'counts'} as harmless, as you said of an earlier table with this header`
-  return {
-    named: findLabels(names, given),
-    kept: findLabels(names, earlier),
-    warnings: earlier.length > 0 ? [{ code: 'unread-column', message } as const] : [],
-    keep: () => ignoreColumn.length > 0 && kept?.set(key, [...earlier, ...given]),
+  /** The rows that count, for a caller that reads the table again by other columns. */
+  const table: Table = {
+    start: whole.start,
+    visitRecords: (_, visit) =>
+      body.table.visitRecords(
+        header,
+        (fields, line) => (line > headerLine && reading.isLeftOut(fields, line)) || visit(fields, line),
+      ),
   }
+  return { table, header, isWorkbook, eachRow, readRows, describe: reading.describe }
 }
 
-function openChecks<Column extends string>(
-  { names, places }: NamedHeader<Column>,
-  eachRecord: EachRecord,
-  { columns, readsStatuses, hasOwnNotes }: ListSpec<Column>,
-  { named, kept }: { named: number[]; kept: number[] },
-) {
-  const read = [...places.values()]
-  const takesRemarks = (place: number) => !names[place]?.trim() || isRemarks(names[place] ?? '')
-  const statuses =
-    readsStatuses &&
-    createStatusCheck(names, eachRecord, {
-      // "Deceased" can mean something else in another column, but not in a remark.
-      read: [...read, ...named.filter(place => !takesRemarks(place))],
-      harmless: named,
-      kept: hasOwnNotes ? [...kept, ...[...names.keys()].filter(takesRemarks)] : kept,
-    })
+function listRoles<Column extends string>(
+  { places }: NamedHeader<Column>,
+  columns: Columns<Column>,
+  { readsStatuses }: ListSpec<Column>,
+): RoleColumn[] {
   const roles = listColumns(columns).flatMap((column): RoleColumn[] => {
     const { role, meaning, chosen } = columns[column]
     const place = places.get(column) ?? -1
+    // Whoever has chosen a column has said nothing of networks or deductions.
+    if (chosen && (role === 'account' || role === 'amount'))
+      return [{ role: role === 'account' ? 'network' : 'deduction', place }]
     const isOpen = role && chosen === undefined && (place !== -1 || role === 'token')
     return isOpen ? [{ role, place, meaning }] : []
   })
-  if (statuses) roles.push({ role: 'mark', place: -1 })
-  return {
-    rivals: findRivals(names, eachRecord, roles, [...read, ...named, ...kept, ...(statuses ? statuses.places : [])]),
-    findObjections: (fields: readonly string[]) => (statuses ? statuses.check(fields).objections : []),
-  }
+  if (readsStatuses === 'of gifts') return [{ role: 'refund', place: -1 }]
+  return readsStatuses ? [...roles, { role: 'mark', place: -1 }] : roles
 }
 
 /** Visits the rows below a header. @throws Refusal `no-rows`, `too-many-rows` */
@@ -204,14 +313,20 @@ export function visitRows(table: Table, header: ListHeader, limit: RowLimit, vis
   if (count === 0 && !mayBeEmpty) throw new Refusal('no-rows', `there are no ${noun} below the header`)
 }
 
-const HIDDEN = 'the row is hidden, perhaps by a filter: show it if it counts, and delete it otherwise'
-
-function refuseObjection(line: number, { kind, column, text }: Objection): Refusal {
-  const refuse = (code: string, what: string) =>
-    new Refusal(code, `line ${line}: "${excerpt(column)}" ${what}`, { line })
+function refuseDoubt(line: number, doubt: Doubt): Refusal {
+  const { kind, column, text } = doubt
+  const refuse = (code: string, what: string) => new Refusal(code, `line ${line}: ${what}`, { line })
+  if (kind === 'heading') return refuse('excluded-person', describeMark(doubt))
+  if (kind === 'mark')
+    return refuse(
+      column === '(hidden)' ? 'hidden-row' : 'marked-row',
+      describeMark(doubt) + (column === '(comment)' ? `, "${excerpt(text)}"` : ''),
+    )
+  const name = `"${excerpt(column)}"`
   if (kind === 'unreviewed')
-    return refuse('unknown-status', 'has no approval, and other rows do: review it, or remove the row')
-  const says = `says "${excerpt(text)}"`
+    return refuse('unknown-status', `${name} has no approval, and other rows do: review it, or remove the row`)
+  const says = text === '' ? `${name} is empty` : `${name} says "${excerpt(text)}"`
   if (kind === 'excluded') return refuse('excluded-person', `${says}: remove the row, or correct the cell`)
-  return refuse('unknown-status', `${says}: remove the row, or empty the cell if this person counts`)
+  if (kind === 'new-value') return refuse('unknown-status', `${says}, which no earlier table had there`)
+  return refuse('unknown-status', `${says}: remove the row, or empty the cell if this row counts`)
 }

@@ -6,8 +6,11 @@ import { isAboutRelative, isNo, isYes } from './status-words.ts'
 import type { EachRecord } from './table.ts'
 import { isPlaceholder, latinDigits, plainWords, wordSet } from './words.ts'
 
-/** What a column can hold that decides who gets what. The `mark` says which rows count. */
-export type Role = 'account' | 'amount' | 'token' | 'mark'
+/**
+ * What a column can hold that decides who gets what. The `mark` says which rows count, a `refund` that a gift went back, and a
+ * `deduction` what may have to be taken off the amount.
+ */
+export type Role = 'account' | 'amount' | 'token' | 'mark' | 'refund' | 'network' | 'deduction'
 
 export interface RoleColumn {
   role: Role
@@ -19,8 +22,8 @@ export interface RoleColumn {
 
 export interface Rival {
   place: number
-  /** A `deduction` may have to be taken off the amount. */
-  role: Role | 'deduction'
+  /** A `note` has an unknown header, and text in only some rows. */
+  role: Role | 'receipt' | 'note'
   /** The place of the column that is read instead, or -1. */
   readPlace: number
 }
@@ -33,15 +36,29 @@ const namesToken = headerWith(
   'token, currency, ccy, coin, symbol, denomination, devise, monnaie, moneda, moeda, sarafu, العملة',
 )
 const namesTokenDetail = headerWith('type, id, decimals, price, rate, amount')
-const namesMark = headerWith(
-  'decision, verdict, remove, paid, pay, approved, approval, hold, skip, include, included, selected',
-)
+const countsByYes = headerWith('decision, verdict, pay, approved, approval, include, included, selected')
+const countsByNo = headerWith('remove, paid, hold, skip')
+const namesMark = (header: string): boolean => countsByYes(header) || countsByNo(header)
+
+/** Returns whether a cell under a header such as "Approved?" or "Paid" lets its row count, or undefined if the two do not say. */
+export function readChoice(header: string, text: string): boolean | undefined {
+  const answer = readYesOrNo(text)
+  if (countsByNo(header)) return text === '' || (answer && answer === 'no')
+  // "Do not pay" has a word that lets rows count.
+  return countsByYes(header) && !isDenial(header) ? text !== '' && answer && answer === 'yes' : undefined
+}
+const isDenial = headerWith('not, no, non, don, dont, never, stop, refused, denied, pending, needs, awaiting')
 const namesOtherMark = headerWith('consent, photo, has, have, does, do, own, owns')
 /** An entry here says that somebody was paid already, or has paid a premium. */
-const namesPastPayment = (header: string): boolean =>
-  /^(date paid|paid (on|at|date)|paye le|(m ?pesa|payment|transaction) receipt( no| number)?|m ?pesa code)$/.test(
-    plainWords(header),
+export const namesReceipt = (header: string): boolean =>
+  /^(date paid|paid (on|at|date)|paye le|m ?pesa code|transaction|tx|txn|txid)$|\b(receipt|recu|recibo|risiti)\b|\b(transaction|txn?) (id|hash|ref|reference|code|no|number)\b/.test(
+    wordsOf(header).join(' '),
   )
+const namesPayment = headerWith('payment, paid, transfer, paiement, versement, pago, pagamento, malipo, الدفع')
+const namesRefund = headerWith(
+  'refund, refunds, refunded, chargeback, remboursé, remboursement, reembolso, reembolsado',
+)
+const namesNetwork = wordSet('network, chain, blockchain, chain id, réseau, rede')
 const namesMethod = wordSet(
   'payment method, pay method, method of payment, payment mode, mode of payment, pay by, mode de paiement, forma de pago, forma de pagamento',
 )
@@ -50,7 +67,7 @@ const namesDeduction = headerWith(
 )
 const namesNet = headerWith('net, neto, líquido')
 
-const ADDRESS = /^0x[\da-f]{40}$/i
+export const ADDRESS = /^0x[\da-f]{40}$/i
 const TOKEN_SYMBOL = /^([a-z]{0,2}(ETH|BTC|USD|EUR)[A-Za-z.]{0,3}|W(ETH|BTC|XDAI)|x?DAI|CELO|MATIC|POL|[$€£])$/
 let currencies: Set<string> | undefined
 function isCurrency(text: string): boolean {
@@ -59,7 +76,7 @@ function isCurrency(text: string): boolean {
 }
 
 /** The whole part of an amount, whichever marks it has. Dates, phone numbers and codes with a zero in front are NaN. */
-function sizeOf(text: string): number {
+export function sizeOf(text: string): number {
   const [, digits] =
     /^(?:[\p{L}\p{Sc}]{1,5}\.? ?)?(\d[\d\s.,'’]*)(?:[\p{L}\p{Sc}]{1,5}|\/[=-])?$/u.exec(latinDigits(text)) ?? []
   if (digits === undefined || /^0\d|^\d{9,}$|^\d\d?\.\d\d?\.\d{4}$/.test(digits) || /^\p{L}+\d+$/u.test(text))
@@ -111,15 +128,45 @@ function watchAmounts(isMoney: boolean): Watch {
   }
 }
 
-/** Where no column of marks is read, one of yes and no could choose the rows. */
-function watchChoice(isMark: boolean): Watch {
+/** Where no column of marks is read, one of yes and no could choose the rows. It cannot if all rows have the answer that counts. */
+function watchChoice(header: string): Watch {
   const seen = new Set<string | undefined>()
   return {
     see(text) {
       if (!seen.has(undefined)) seen.add(text === '' ? '' : readYesOrNo(text))
     },
-    isRival: () => !seen.has(undefined) && (seen.size > 1 || (isMark && !seen.has('') && seen.size > 0)),
+    isRival: () =>
+      !seen.has(undefined) &&
+      (seen.size > 1 || (namesMark(header) && [...seen].some(one => one && !readChoice(header, one)))),
   }
+}
+
+/** Watches for a column that only some rows fill, with such a cell among them. */
+function watchPart(role: Rival['role'], fits: (text: string) => boolean): Watch {
+  let [hasEmpty, isFound] = [false, false]
+  return {
+    role,
+    see(text) {
+      if (text === '') hasEmpty = true
+      else isFound ||= fits(text)
+    },
+    isRival: () => hasEmpty && isFound,
+  }
+}
+
+export const DATE = /^\d{1,4}([/.-])\d\d?\1\d{2,4}\b/
+const HASH = /^0x[\da-f]{64}$/i
+
+/** Says whether a cell has an entry: it is neither empty, nor zero, nor no. */
+export const hasEntry = (text: string): boolean =>
+  text !== '' && !isPlaceholder(text) && !isNo(text) && !/^\D{0,4}0[0.,]*\D{0,4}$/.test(latinDigits(text))
+
+/** Watches a column for what some rows alone may say, in whichever language. */
+function watchEntries(header: string): Watch | null {
+  if (namesPayment(header)) return watchPart('receipt', text => DATE.test(text) || HASH.test(text))
+  const isKnown = [namesText, namesCount, namesOtherNumber, namesMoney, isAboutRelative, namesOtherMark, namesAccount]
+  if (header.trim() === '' || isKnown.some(names => names(header))) return null
+  return watchPart('note', text => DATE.test(text) || (/\p{L}/u.test(text) && !ADDRESS.test(text)))
 }
 
 const METHODS = [/\b(cash|especes|efectivo|dinheiro|taslimu)\b/, /\b(cheque|check)\b/, /\b(bank|banque|banco|eft)\b/]
@@ -138,12 +185,22 @@ function watchMethods(): Watch {
 /** @returns null if the header says that the column is something else */
 function watch(header: string, { role, place, meaning }: RoleColumn, ownHeader = ''): Watch | null {
   const isNamed = namesText(header) || namesCount(header) || namesOtherNumber(header)
+  if (role === 'refund') return namesRefund(header) ? watchAny(hasEntry) : null
+  if ((role === 'account' || role === 'network') && namesNetwork(header))
+    return { ...watchAny((_, own) => ADDRESS.test(own)), role: 'network' }
+  if (role === 'network') return null
   if (role === 'account') {
     if (namesOtherAccount(header) || (isNamed && !namesAccount(header))) return null
     return watchAny((text, own) => ADDRESS.test(text) && text.toLowerCase() !== own.toLowerCase())
   }
-  if (role === 'amount' && namesDeduction(header) && !namesCount(header) && !namesMoney(header))
+  if (
+    (role === 'amount' || role === 'deduction') &&
+    namesDeduction(header) &&
+    !namesCount(header) &&
+    !namesMoney(header)
+  )
     return namesNet(ownHeader) ? null : { ...watchAny(text => /[1-9]/.test(latinDigits(text))), role: 'deduction' }
+  if (role === 'deduction') return null
   if (role === 'amount')
     return namesCount(header) || (isNamed && !namesMoney(header)) ? null : watchAmounts(namesMoney(header))
   if (role === 'token') {
@@ -152,11 +209,11 @@ function watch(header: string, { role, place, meaning }: RoleColumn, ownHeader =
     const read = meaning ?? plainWords
     return watchAny((text, own) => (isToken || isCurrency(text)) && read(text) !== read(own))
   }
-  if (place === -1 && namesPastPayment(header)) return watchAny(() => true)
+  if (place === -1 && namesReceipt(header)) return { ...watchAny(() => true), role: 'receipt' }
   if (place === -1 && namesMethod(header)) return watchMethods()
   const isMark = namesMark(header)
   if (!isMark && (isNamed || namesOtherMark(header) || isAboutRelative(header))) return null
-  if (place === -1 || !meaning) return watchChoice(isMark)
+  if (place === -1 || !meaning) return watchChoice(header)
   return watchAny(
     (text, own) => meaning(text) !== meaning(own) && (isMark || (!/\d/.test(text) && meaning(text) !== undefined)),
   )
@@ -174,8 +231,10 @@ export function findRivals(
     settled.includes(place) || /^\s*_/.test(name)
       ? []
       : roles.flatMap(column => {
-          const one = watch(name, column, names[column.place])
-          return one ? { ...one, rival: { place, role: one.role ?? column.role, readPlace: column.place } } : []
+          const isOpen = ['mark', 'refund'].includes(column.role) && column.place === -1
+          return [watch(name, column, names[column.place]), isOpen && watchEntries(name)].flatMap(one =>
+            one ? { ...one, rival: { place, role: one.role ?? column.role, readPlace: column.place } } : [],
+          )
         }),
   )
   if (watched.length === 0) return []
@@ -190,9 +249,13 @@ export function findRivals(
 const HOLDS: Readonly<Record<Rival['role'], string>> = {
   account: 'hold the accounts',
   amount: 'hold the amounts',
-  deduction: 'hold what must be taken off the amounts',
+  deduction: 'hold what must be taken off the amounts. Nothing is deducted, so correct the amounts unless they are net',
   token: 'name another token or currency',
   mark: 'say which rows count',
+  receipt: 'say who was paid already',
+  refund: 'say which gifts went back',
+  network: 'name another network, and an address can have another owner there, or none',
+  note: 'hold remarks',
 }
 
 /** One sentence for all doubtful columns. */
@@ -200,7 +263,7 @@ export function describeRivals(names: readonly string[], rivals: readonly Rival[
   const quote = (place: number) => `"${excerpt(labelOf(names, place))}"`
   const parts = [...new Set(rivals.map(({ role }) => role))].map(role => {
     const some = rivals.filter(one => one.role === role)
-    const readPlace = role === 'deduction' ? -1 : (some[0]?.readPlace ?? -1)
+    const readPlace = role === 'deduction' || role === 'network' ? -1 : (some[0]?.readPlace ?? -1)
     const subject = `${some.map(({ place }) => quote(place)).join(' and ')} ${some.length > 1 ? 'are' : 'is'} not read`
     return `${subject}, and could ${HOLDS[role]}${readPlace === -1 ? '' : ` in place of ${quote(readPlace)}`}`
   })

@@ -4,6 +4,7 @@ import { isZip, zipNames, zipReader } from './archive.ts'
 import type { ListHeader } from './header.ts'
 import { tableText } from './table-text.ts'
 import { type Sheet, workbookSheets } from './workbook.ts'
+import type { RowMarks } from './workbook-marks.ts'
 
 /** A part of a file that its user may have overlooked. It quotes no cell. */
 export interface ListWarning {
@@ -35,7 +36,7 @@ export interface ChosenSheet<Header> {
   name: string | null
   text: string
   isWorkbook: boolean
-  hiddenRows: ReadonlySet<number>
+  marks: RowMarks
   header: Header | null
   warnings: ListWarning[]
 }
@@ -73,12 +74,12 @@ export function chooseSheet<Header extends ListHeader>(
 ): ChosenSheet<Header> {
   const { sheets, isWorkbook } = listSheets(bytes, options)
   const open = (sheet: Sheet, warnings: ListWarning[]): ChosenSheet<Header> => {
-    const { text, hiddenRows } = sheet.read()
+    const { text, readMarks } = sheet.read()
     return {
       name: sheets.length > 1 ? sheet.name : null,
       text,
       isWorkbook,
-      hiddenRows,
+      marks: readMarks(),
       header: options.findHeader(text),
       warnings,
     }
@@ -98,7 +99,7 @@ function listSheets(bytes: Uint8Array, { encoding, isUnit }: SheetOptions<unknow
   const asSheet = (name: string, content: () => Uint8Array): Sheet => ({
     name,
     isHidden: false,
-    read: () => ({ text: tableText(content(), encoding), hiddenRows: new Set() }),
+    read: () => ({ text: tableText(content(), encoding), readMarks: () => new Map() }),
   })
   if (!isZip(bytes)) return { sheets: [asSheet('', () => bytes)], isWorkbook: false }
   const files = zipNames(bytes).filter(name => /^[^/]+\.csv$/i.test(name))

@@ -12,6 +12,7 @@ export const STATUS_HEADERS = {
 
 export const isActive = wordSet(
   'active, alive, living, current, member, active member, valid, verified, validated, confirmed, approved, accepted, registered, enrolled, included',
+  'ready, ready to pay, ready for payment, to pay, to be paid, unpaid, not paid, à payer, por pagar, a pagar',
   'selected, eligible, insured, new, renewed, renewal, ok, yes, y, true, hai, ndiyo, ndio, actif, vivant, vivante, validé, approuvé, approuvée, oui',
   'activo, activa, vivo, viva, vigente, aprobado, aprobada, sí',
   'ativo, ativa, aprovado, aprovada, válido, válida, validado, inscrito, inscrita, registado, registrado, elegível, membro, sim',
@@ -148,6 +149,11 @@ export function findDeathMark(name: string): 'sure' | 'doubtful' | undefined {
   if (DEATH_MARKS.some(mark => mark.test(name))) return 'sure'
   return DOUBTFUL_MARKS.some(mark => mark.test(name)) ? 'doubtful' : undefined
 }
+
+/** These remarks say that there is nothing to remark. */
+export const saysNothing = wordSet(
+  'none, nil, no comment, no comments, no remarks, néant, ras, ninguna, nenhuma, hakuna',
+)
 
 /** What a column of any name says of a row to pass over. */
 export const saysSkip = wordSet(

@@ -15,6 +15,7 @@ import {
   mentionsDeath,
   readDeparture,
   STATUS_HEADERS,
+  saysNothing,
   saysProceed,
   saysSkip,
 } from './status-words.ts'
@@ -26,6 +27,7 @@ export type ObjectionKind = 'excluded' | 'departure' | 'unknown-status' | 'remar
 
 export interface Objection {
   kind: ObjectionKind
+  place: number
   /** As `labelOf` names it. */
   column: string
   text: string
@@ -47,10 +49,8 @@ export interface StatusOptions {
   found?: Readonly<Record<StatusColumn, readonly number[]>>
   /** The headers that the user has chosen in their place. An empty one says that the list has no such column. */
   chosen?: Readonly<Partial<Record<StatusColumn, string>>>
-  /** The user has called these columns harmless, so only a word that excludes counts in them. */
-  harmless?: readonly number[]
-  /** She has said so of an earlier file. A text that may tell of a death still counts. */
-  kept?: readonly number[]
+  /** The rows are no people, so only their remarks count. */
+  hasOnlyRemarks?: boolean
 }
 
 const isUsualHeader = {
@@ -106,7 +106,9 @@ const ofPerson: Rule = text => {
   return mark === 'sure' ? 'excluded' : (ofName(text) ?? (mark && 'departure'))
 }
 const ofUnknown: Rule = text => ofText(text) ?? (!isNumber(text) && saysSkip(text) ? 'unknown-status' : undefined)
-const ofRemark: Rule = text => (isBlank(text) ? undefined : isHeld(text) ? 'excluded' : (ofText(text) ?? 'remark'))
+/** Judges a text that somebody wrote beside a row. */
+export const ofRemark: Rule = text =>
+  isBlank(text) || saysNothing(text) ? undefined : isHeld(text) ? 'excluded' : (ofText(text) ?? 'remark')
 const ofStatus: Rule = text =>
   isOut(text) || isNo(text) ? 'excluded' : isOrdinaryStatus(text) ? undefined : (ofText(text) ?? 'unknown-status')
 const ofEligible: Rule = text =>
@@ -144,6 +146,8 @@ function chooseJudge(
   const { read, found, chosen = {} } = options
   const name = names[place]?.trim() ?? ''
   const [key, header] = [keyOf(name), wordsOf(name).join(' ')]
+  if (options.hasOnlyRemarks)
+    return !read.includes(place) && isRemarks(name) ? { rule: ofRemark, isRemark: true } : null
   const program = /^(submission)?validationstatus(uid|label)?$/.test(key)
     ? 'Kobo'
     : /^(system)?reviewstate$/.test(key) && 'ODK'
@@ -159,7 +163,7 @@ function chooseJudge(
     return { program: '121', rule: text => (plainWords(text) === 'duplicate' ? 'excluded' : undefined) }
   const isOpen = (column: StatusColumn) => chosen[column] === undefined && !read.includes(place)
   const is = (column: StatusColumn) =>
-    found?.[column].includes(place) || (isOpen(column) && isUsualHeader[column](header))
+    found?.[column].includes(place) || (isOpen(column) && isUsualHeader[column](header) && !name.startsWith('_'))
   if (is('status')) {
     const is121 = names.some(one => ['referenceid', 'paymentamountmultiplier'].includes(keyOf(one)))
     if (!is121) return { rule: ofStatus }
@@ -195,16 +199,9 @@ function chooseJudge(
   return { rule: text => (isExclusion(text) ? 'excluded' : ofOwn(text)), isName, isUnknown: true }
 }
 
-export interface RowVerdict {
-  /** Why the row does not count. Words that exclude come first. */
-  objections: readonly Objection[]
-  /** What would be an objection without the user's answer. */
-  passed: readonly Objection[]
-}
-const NOTHING: RowVerdict = { objections: [], passed: [] }
+const NONE: readonly Objection[] = []
 
 export function createStatusCheck(names: readonly string[], eachRecord: EachRecord, options: StatusOptions) {
-  const { harmless = [], kept = [] } = options
   const open = (place: number) => {
     const judge = chooseJudge(names, place, eachRecord, options)
     return judge && { ...judge, known: new Map<string, ObjectionKind | undefined>() }
@@ -213,8 +210,9 @@ export function createStatusCheck(names: readonly string[], eachRecord: EachReco
   return {
     /** The places of the columns that are read for what they say of a person. */
     places: judges.flatMap((judge, place) => (judge && !judge.isUnknown ? place : [])),
-    check(fields: readonly string[]): RowVerdict {
-      let verdict = NOTHING
+    /** Returns what a row says against its person. Words that exclude come first. */
+    check(fields: readonly string[]): readonly Objection[] {
+      let objections = NONE
       while (judges.length < fields.length) judges.push(open(judges.length))
       for (let place = 0; place < judges.length; place++) {
         const judge = judges[place]
@@ -226,14 +224,10 @@ export function createStatusCheck(names: readonly string[], eachRecord: EachReco
         if (!kind) continue
         const said = isName && findDeathMark(cell) === 'sure' ? 'deceased' : cell
         const text = (kind === 'excluded' && !isRemark && findDepartureInName(cell)) || said
-        const one = { kind, column: labelOf(names, place), text, program, isRemark }
-        const { objections, passed } = verdict
-        if (kind === 'excluded') verdict = { objections: [one, ...objections], passed }
-        else if (harmless.includes(place) || (kind !== 'departure' && kept.includes(place)))
-          verdict = { objections, passed: [...passed, one] }
-        else verdict = { objections: [...objections, one], passed }
+        const one = { kind, place, column: labelOf(names, place), text, program, isRemark }
+        objections = kind === 'excluded' ? [one, ...objections] : [...objections, one]
       }
-      return verdict
+      return objections
     },
   }
 }

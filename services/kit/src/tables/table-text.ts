@@ -1,7 +1,8 @@
 import { Refusal } from '../refusal.ts'
 import type { Remedy } from '../remedies.ts'
 import { isZip } from './archive.ts'
-import { createDecoder, type Decode } from './text.ts'
+import { proposing } from './ask-once.ts'
+import { createDecoder, type Decode, isUndecodable } from './text.ts'
 import { workbookText } from './workbook.ts'
 
 const SAVE = 'save the table as CSV UTF-8 or as a workbook'
@@ -33,11 +34,20 @@ export const toUtf8 = (bytes: Uint8Array, encoding: string | undefined): Uint8Ar
 /** Creates the decoder of a table's text file. Its first piece must have the end of the first line. */
 export function createTableDecoder(encoding?: string, remedies = NAME_ENCODING): Decode {
   const decode = createDecoder(encoding, SAVE, remedies)
+  function decodeOrPropose(piece: Uint8Array, isLast: boolean): string {
+    try {
+      return decode(piece, isLast)
+    } catch (error) {
+      // Excel saves CSV so in Western countries. The person sees the letters before she confirms it.
+      const isOpen = isUndecodable(error) && encoding === undefined && remedies.length > 0
+      throw isOpen && !piece.includes(0) ? proposing(error, { encoding: 'windows-1252' }) : error
+    }
+  }
   let endsLinesWithCr: boolean | undefined // as old spreadsheets for the Mac do
   return (piece, isLast) => {
     const other = endsLinesWithCr === undefined && OTHERS.find(({ begins }) => begins.every((b, i) => piece[i] === b))
     if (other) throw new Refusal('not-a-table', other.advice)
-    const text = decode(piece, isLast)
+    const text = decodeOrPropose(piece, isLast)
     endsLinesWithCr ??= !text.includes('\n')
     return endsLinesWithCr ? text.replaceAll('\r', '\n') : text
   }

@@ -2,6 +2,7 @@ import { Refusal } from '../refusal.ts'
 import { DAY } from '../time.ts'
 import { DamagedArchive, zipReader } from './archive.ts'
 import { formatDay } from './days.ts'
+import { type RowMarks, readMarks } from './workbook-marks.ts'
 import { attribute, elements, xmlText } from './xml.ts'
 
 /** The longest text that a sheet can become, in characters. */
@@ -24,22 +25,23 @@ const END_OF_DATES = 2_958_466
  * `YYYY-MM-DD HH:MM:SS` in a column where one has a time of day. A time alone is `HH:MM:SS`.
  * @throws Refusal
  */
-export const workbookText = (bytes: Uint8Array): string => workbookSheets(bytes)[0].read().text
+export const workbookText = (bytes: Uint8Array): string =>
+  advising(() => openSheets(bytes, () => false, false))[0].read().text
 
 export interface Sheet {
   name: string
   isHidden: boolean
-  /** The text is as that of `workbookText`. Rows are hidden by hand or by a filter. @throws Refusal */
-  read(): { text: string; hiddenRows: ReadonlySet<number> }
+  /** The text is as that of `workbookText`. @throws Refusal */
+  read(): { text: string; readMarks(): RowMarks }
 }
 
 /**
- * The sheets of an Excel workbook, in their order.
+ * Returns the sheets of a workbook of lists, in their order. A number has the 15 digits that Excel shows.
  * @param isUnit whether a text in a number's format, such as the `USD` of `#,##0 "USD"`, is to follow the number
  * @throws Refusal
  */
 export const workbookSheets = (bytes: Uint8Array, isUnit = (_text: string) => false): [Sheet, ...Sheet[]] =>
-  advising(() => openSheets(bytes, isUnit))
+  advising(() => openSheets(bytes, isUnit, true))
 
 function advising<T>(work: () => T): T {
   try {
@@ -51,7 +53,7 @@ function advising<T>(work: () => T): T {
   }
 }
 
-function openSheets(bytes: Uint8Array, isUnit: (text: string) => boolean): [Sheet, ...Sheet[]] {
+function openSheets(bytes: Uint8Array, isUnit: (text: string) => boolean, isAsShown: boolean): [Sheet, ...Sheet[]] {
   const file = zipReader(bytes)
   const xml = (name: string): string | null => {
     const content = file(name)
@@ -61,21 +63,37 @@ function openSheets(bytes: Uint8Array, isUnit: (text: string) => boolean): [Shee
     return withoutPrefixes(text)
   }
   const workbook = xml('xl/workbook.xml')
+  if (file('content.xml')) throw new Refusal('bad-workbook', 'it is an OpenDocument file')
   if (workbook === null) throw new Refusal('bad-workbook', 'it has no workbook')
   const relations = xml('xl/_rels/workbook.xml.rels') ?? ''
+  const [strings, styles] = [xml('xl/sharedStrings.xml') ?? '', xml('xl/styles.xml') ?? '']
   const book: Book = {
+    isAsShown,
     epoch: /date1904="(?:1|true)"/.test(workbook) ? EPOCH_1904 : EPOCH_1900,
-    shared: Array.from(elements(xml('xl/sharedStrings.xml') ?? '', 'si'), ({ inner }) => textOf(inner)),
-    styles: readStyles(xml('xl/styles.xml') ?? '', isUnit),
+    shared: Array.from(elements(strings, 'si'), ({ inner }) => textOf(inner)),
+    styles: readStyles(styles, isUnit),
+  }
+  function readComments(sheetFile: string): [line: number, text: string][] {
+    const links = [...elements(xml(sheetFile.replace(/[^/]+$/, '_rels/$&.rels')) ?? '', 'Relationship')]
+    const link = links.find(({ attributes }) => attribute(attributes, 'Type')?.endsWith('/comments'))
+    const target = link && attribute(link.attributes, 'Target')?.replace(/^\.\./, 'xl').replace(/^\//, '')
+    return Array.from(elements((target && xml(target)) || '', 'comment'), ({ attributes, inner }) => [
+      Number(attribute(attributes, 'ref')?.replace(/\D/g, '')),
+      textOf(inner),
+    ])
   }
   const toSheet = (attributes: string, place: number): Sheet => ({
     name: attribute(attributes, 'name') ?? `Sheet${place + 1}`,
     isHidden: (attribute(attributes, 'state') ?? 'visible') !== 'visible',
     read: () =>
       advising(() => {
-        const sheet = xml(findTarget(relations, attribute(attributes, 'r:id')) ?? `xl/worksheets/sheet${place + 1}.xml`)
+        const sheetFile = findTarget(relations, attribute(attributes, 'r:id')) ?? `xl/worksheets/sheet${place + 1}.xml`
+        const sheet = xml(sheetFile)
         if (sheet === null) throw new Refusal('bad-workbook', 'it has no sheet')
-        return readCells(sheet, book)
+        return {
+          text: readCells(sheet, book),
+          readMarks: () => advising(() => readMarks({ sheet, styles, strings, comments: readComments(sheetFile) })),
+        }
       }),
   })
   const [first = '', ...others] = Array.from(elements(workbook, 'sheet'), ({ attributes }) => attributes)
@@ -115,13 +133,11 @@ function readCells(sheet: string, book: Book) {
 
 function readRows(sheet: string, cell: (attributes: string, inner: string, column: number) => string) {
   const lines: string[] = []
-  const hiddenRows = new Set<number>()
   let length = 0
   for (const row of elements(sheet, 'row')) {
     const number = Number(attribute(row.attributes, 'r') ?? lines.length + 1)
     if (!(number > lines.length && number <= MAX_ROWS)) throw new Refusal('bad-workbook', 'its rows are out of order')
     while (lines.length < number - 1) lines.push('')
-    if (/ hidden="(?:1|true)"/.test(row.attributes)) hiddenRows.add(number)
     const fields: string[] = []
     for (const { attributes, inner } of elements(row.inner, 'c')) {
       const column = columnOf(attribute(attributes, 'r')) ?? fields.length
@@ -134,7 +150,7 @@ function readRows(sheet: string, cell: (attributes: string, inner: string, colum
     if (length > MAX_TEXT) throw new Refusal('bad-workbook', 'it is too large')
     lines.push(line)
   }
-  return { text: lines.join('\n'), hiddenRows }
+  return lines.join('\n')
 }
 
 /** A cell stays on its line, so that a line's number is that of its row. One with quotes is quoted as in CSV. */
@@ -163,6 +179,8 @@ interface Book {
   /** By the cell's style: is its number a date, and which unit is shown with it? */
   styles: readonly Style[]
   epoch: number
+  /** Whether numbers are rounded as Excel shows them. Measurements are not, because certificates hold their digits. */
+  isAsShown: boolean
 }
 
 interface DateCell {
@@ -171,7 +189,7 @@ interface DateCell {
   seconds: number
 }
 
-function readCell(attributes: string, inner: string, { shared, styles, epoch }: Book): string | DateCell {
+function readCell(attributes: string, inner: string, { shared, styles, epoch, isAsShown }: Book): string | DateCell {
   const type = attribute(attributes, 't') ?? 'n'
   if (type === 'inlineStr') return textOf(inner)
   const [value] = elements(inner, 'v')
@@ -182,7 +200,8 @@ function readCell(attributes: string, inner: string, { shared, styles, epoch }: 
   const style = styles[Number(attribute(attributes, 's') ?? -1)]
   if (style?.isTime && !style.isDate && number >= 0 && number <= 1) return formatTime(Math.round(number * DAY))
   if ((style?.isDate || style?.isTime) && number >= 1 && number < END_OF_DATES) return readSerialDate(number, epoch)
-  return style?.unit ? `${number} ${style.unit}` : String(number) // Excel writes 17 digits of a double: 5.7999999999999998 is what shows as 5.8
+  const shown = isAsShown && !Number.isInteger(number) ? Number(number.toPrecision(15)) : number
+  return style?.unit ? `${shown} ${style.unit}` : String(shown) // Excel writes 17 digits of a double: 5.7999999999999998 is what shows as 5.8
 }
 
 /** Rounds to seconds, because ten minutes are no exact fraction of a day. */

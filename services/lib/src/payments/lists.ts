@@ -29,8 +29,12 @@ export interface ListParameters {
   decimalMark?: '.' | ','
   /** Headers by field, such as `{ person: 'Member', phone: 'M-Pesa line' }`. */
   columns?: Record<string, string>
-  /** The columns that are harmless, although they could hold a status, a remark, the amount or the number. */
+  /** The columns whose values in this file are harmless. */
   ignoreColumn?: readonly string[]
+  /** The groups of rows that count, such as `Status=Cleared` or `(colour)`. */
+  includeRows?: readonly string[]
+  /** The groups of rows that do not count, such as `Approved=No` or `(crossed out)`. */
+  excludeRows?: readonly string[]
   /** One amount for everybody. */
   amount?: string
   /** The rows that count, although they have a remark or an unknown status. */

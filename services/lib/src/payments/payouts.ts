@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { findAsset } from '@nexus/actions/asset'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
+import { askOnce } from '@nexus/kit/tables/ask-once'
 import { printWarning } from '@nexus/kit/tables/list'
 import { recipientIdOf } from '@nexus/payments/formats/orders/order'
 import { followOrders, type PayoutDeps } from '@nexus/payments/payouts/follow'
@@ -67,7 +68,8 @@ export async function registerPeople(
     const sharesPhones = Boolean(parameters.confirmed?.length)
     const template = readListTemplate(parameters)
     const choices = toListChoices(parameters)
-    const read = (changes = {}) => readPayees(folder, bytes, template, { ...choices, sharesPhones, ...changes })
+    const read = (changes = {}) =>
+      askOnce({ ...choices, sharesPhones, ...changes }, one => readPayees(folder, bytes, template, one), true)
     let list = read()
     if (!existsSync(keyFile) && !existsSync(folder)) createVaultKey(keyFile)
     const vault = openVault(folder, keyFile)

@@ -42,6 +42,8 @@ export type Answers = Pick<
   ListRequest,
   | 'columns'
   | 'ignoreColumn'
+  | 'includeRows'
+  | 'excludeRows'
   | 'amount'
   | 'encoding'
   | 'decimalMark'

@@ -24,6 +24,8 @@ const OFFERS: Offers<Pick<ChainRemedies, 'acceptRisk'> & TableRemedies & Payment
   sheet: HAS_CONTROL,
   encoding: HAS_CONTROL,
   ignoreColumn: HAS_CONTROL,
+  includeRows: () => 'let its group count, under More',
+  reading: HAS_CONTROL,
 
   chooseColumn: () => 'choose other columns',
   chooseColumns: HAS_CONTROL,

@@ -1,8 +1,7 @@
 /** A cooperative's uploaded list. It is kept as other uploads are, with the cooperative for its purpose, and no provider. */
 import { inputError } from '@nexus/kit/errors'
-import { SheetQuestion } from '@nexus/kit/tables/sheets'
 import type { Store } from '@nexus/runtime/database/sqlite'
-import { type ListQuestion, Question } from '../people/lists/question.ts'
+import { findQuestion, type ListQuestion } from '../people/lists/question.ts'
 import { carryChanges, keepRowChanges, readRowChanges } from '../people/lists/row-changes.ts'
 import { suggestIdHeader } from '../policies/premiums/members.ts'
 import { type ListResult, readSaleList, type SaleList, sellList } from '../policies/sell-list.ts'
@@ -47,7 +46,12 @@ type Upload = Pick<List, 'bytes' | 'answers'>
 function withSuggestion(question: ListQuestion, { columns }: Upload['answers']): ListQuestion {
   if (question.about !== 'columns' || columns) return question
   const suggested = suggestIdHeader(question.headers.map(({ name }) => name))
-  return { ...question, fields: question.fields.map(one => (one.column === 'person' ? { ...one, suggested } : one)) }
+  return {
+    ...question,
+    fields: question.fields.map(one =>
+      one.column === 'person' ? { ...one, suggested: suggested ?? one.suggested } : one,
+    ),
+  }
 }
 
 /** The rows with the officer's corrections, or what she must answer first. @throws Refusal */
@@ -57,7 +61,8 @@ export function readRows(visit: Visit, { bytes, answers }: Upload): SaleList | L
     const earlier = readRowChanges(visit.store, { cooperative: answers.cooperative })
     return readSaleList(bridge.vault.folder, bytes, template, { ...answers, earlier })
   } catch (error) {
-    if (error instanceof Question || error instanceof SheetQuestion) return withSuggestion(error.question, answers)
+    const question = findQuestion(error)
+    if (question) return withSuggestion(question, answers)
     throw error
   }
 }

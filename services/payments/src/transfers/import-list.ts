@@ -1,18 +1,20 @@
 import path from 'node:path'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { type ListWarning, SheetQuestion } from '@nexus/kit/tables/sheets'
+import { askOnce } from '@nexus/kit/tables/ask-once'
+import { listReadingFacts, type Reading } from '@nexus/kit/tables/describe'
+import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
 import type { Finding } from '../formats/finding.ts'
 import { paysCash, type Template } from '../formats/template.ts'
-import { type Column, columnsOf, wordOf } from '../people/lists/columns.ts'
-import { type Header, listHarmless, type Mapping, toKeptColumns } from '../people/lists/header.ts'
-import { keepMapping, keptMappings } from '../people/lists/mappings.ts'
-import { type ListChoices, type PeopleRead, readList, targetColumn } from '../people/lists/people.ts'
-import { isRelease, readTable, type Table } from '../people/lists/people-table.ts'
+import { type Column, columnsOf, targetColumn, wordOf } from '../people/lists/columns.ts'
+import type { Header, Mapping } from '../people/lists/header.ts'
+import { keepMapping, keptMappings, keptSecret } from '../people/lists/mappings.ts'
+import { type ListChoices, type PeopleRead, readList } from '../people/lists/people.ts'
+import { isRelease, readTable, type Table, toKeptColumns } from '../people/lists/people-table.ts'
 import type { Problem } from '../people/lists/problem.ts'
-import { type ListQuestion, Question } from '../people/lists/question.ts'
+import { findQuestion, type ListQuestion } from '../people/lists/question.ts'
 import {
   carryChanges,
   keepRowChanges,
@@ -64,6 +66,8 @@ export interface ListImported extends Imported {
   fixes: Fix[]
   /** The programme's rules that it does not pass now. Nobody can approve it until it does. */
   breaches: Finding[]
+  /** Returns how the file was read. It quotes cells, and takes a pass over the rows. */
+  describe(): Reading
 }
 
 /** `error` is the question as a command asks it. */
@@ -82,7 +86,7 @@ export function importList(ledger: Store | (() => Store), request: ListRequest):
     return readAndImport(ledger, request)
   } catch (cause) {
     const error = refusalAsInputError(cause, { file: request.file })
-    const question = cause instanceof Question || cause instanceof SheetQuestion ? cause.question : askPurpose(cause)
+    const question = findQuestion(cause) ?? askPurpose(cause)
     if (question && error instanceof NexusError) return { kind: 'question', question, error }
     throw error
   }
@@ -93,15 +97,17 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
   const kept = typeof ledger === 'function' ? undefined : keptMappings(ledger)
   const file = path.basename(request.file)
   const purpose = request.purpose?.trim() || path.basename(file, path.extname(file))
-  // An upload on the desk has the earlier changes among its own, where the officer can undo them.
-  const carried =
-    typeof ledger === 'function' || request.list !== undefined
-      ? NO_CHANGES
-      : findEarlierChanges(ledger, { ...request, purpose })
-  const corrections = [...carried.corrections, ...(request.corrections ?? [])]
   const earlier = typeof ledger === 'function' ? [] : readRowChanges(ledger, { ...request, purpose })
-  const choices = { ...request, corrections, kept, earlier }
-  const { read, table, sheet, warnings, otherPhones } = readList(bytes, template, choices)
+  function readWith(answers: ListRequest) {
+    // An upload on the desk has the earlier changes among its own, where the officer can undo them.
+    const carried =
+      typeof ledger === 'function' || request.list !== undefined
+        ? NO_CHANGES
+        : findEarlierChanges(ledger, { ...answers, purpose })
+    const corrections = [...carried.corrections, ...(request.corrections ?? [])]
+    return { ...readList(bytes, template, { ...answers, corrections, kept, earlier }), carried }
+  }
+  const { read, table, sheet, warnings, otherPhones, carried } = askOnce(request, readWith, true)
   warnings.push(...warnOfCarried(carried))
   remarkCarried(read, carried)
   const store = typeof ledger === 'function' ? ledger() : ledger
@@ -124,14 +130,15 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
       cooperative: request.cooperative ?? null,
       numbers: paysCash(template) ? '' : (usedHeaders(header, template)[targetColumn(template)] ?? ''),
       otherPhones,
-      harmless: listHarmless(header),
+      harmless: [...table.reading.keptColumns, ...(request.ignoreColumn ?? []).filter(Boolean)],
+      reading: describeForApprover(table, read, template),
     },
   })
   const done = attempt(store, request.isTrial === true, () => {
     const imported = importPeople(store, whole)
     requireBalance(imported.total, request.balance ?? null, template.currency)
-    if (Object.keys(request.columns ?? {}).length > 0 || request.ignoreColumn?.length)
-      keepMapping(store, header.signature, toKeptColumns(header), by, at)
+    const toKeep = toKeptColumns(table, keptSecret(store))
+    if (toKeep) keepMapping(store, header.signature, toKeep, by, at)
     // The desk keeps its own changes when the list is submitted.
     const released = request.list === undefined ? (request.corrections ?? []).filter(isRelease) : []
     if (released.length > 0 && imported.number !== null) {
@@ -142,7 +149,30 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
     return { ...imported, breaches: check?.findings.filter(finding => finding.check === 'rule') ?? [] }
   })
   const fixes = listFixes(table, done.problems.slice(0, MAX_FIXES), template)
-  return { kind: 'imported', ...done, purpose, sheet, warnings, columns: usedHeaders(header, template), fixes }
+  const { describe } = table.reading
+  return {
+    kind: 'imported',
+    ...done,
+    purpose,
+    sheet,
+    warnings,
+    columns: usedHeaders(header, template),
+    fixes,
+    describe,
+  }
+}
+
+/** Returns the reading as sentences, if the officer has answered anything. They quote headers and no cell: the remarks have those. */
+function describeForApprover({ header, reading }: Table, { problems }: PeopleRead, template: Template): string[] {
+  const { mapping, answers } = header
+  if (Object.keys(mapping).length + Object.values(answers).flatMap(one => one ?? []).length === 0) return []
+  const described = reading.describe()
+  const fields = columnsOf(template).flatMap(column => {
+    const name = usedHeaders(header, template)[column]
+    return name === undefined ? [] : `${wordOf(column)} "${name}"`
+  })
+  const facts = problems.length > 0 || described.total !== null ? listReadingFacts(described) : []
+  return [`The columns are read so: ${fields.join(', ')}`, ...facts]
 }
 
 /** Tells the approver which cells are not those of the file. */

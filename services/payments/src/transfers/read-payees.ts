@@ -6,8 +6,9 @@ import { readLimited } from '@nexus/kit/read-file'
 import { refusal } from '@nexus/kit/refusal'
 import { paysCash, type Template } from '../formats/template.ts'
 import { type Column, columnsOf } from '../people/lists/columns.ts'
-import { type KeptColumns, toKeptColumns } from '../people/lists/header.ts'
+import type { KeptColumns } from '../people/lists/header.ts'
 import { type ListChoices, readList, readProblemRows } from '../people/lists/people.ts'
+import { toKeptColumns } from '../people/lists/people-table.ts'
 import { usedHeaders } from './import-list.ts'
 
 /**
@@ -31,11 +32,13 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
     }
   async function keepColumns(inferred: readonly Column[] = []): Promise<void> {
     const isChosen = ([column]: [string, string]) => !inferred.some(one => one === column)
-    if (!Object.entries(choices.columns ?? {}).some(isChosen) && !choices.ignoreColumn?.length) return
-    kept.set(
-      table.header.signature,
-      toKeptColumns(table.header, Object.fromEntries(Object.entries(table.header.mapping).filter(isChosen))),
+    const toKeep = toKeptColumns(
+      table,
+      undefined,
+      Object.fromEntries(Object.entries(table.header.mapping).filter(isChosen)),
     )
+    if (!toKeep) return
+    kept.set(table.header.signature, toKeep)
     mkdirSync(folder, { recursive: true, mode: 0o700 }) // a seller's vault can be on another computer
     await writeFileDurably(file, [JSON.stringify(Object.fromEntries(kept))], 0o600)
   }

@@ -4,11 +4,12 @@ import type { Unit } from '@nexus/actions/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { orByInput } from '@nexus/kit/remedies'
-import { accountOf } from '@nexus/kit/tables/account'
+import { accountOf, type KnownAccounts, markUnchecked } from '@nexus/kit/tables/account'
+import { askOnce } from '@nexus/kit/tables/ask-once'
 import { columnName } from '@nexus/kit/tables/header'
-import { hasExtraCells, type ListOptions, openList, tidy } from '@nexus/kit/tables/list'
+import { hasExtraCells, isTokenOf, type ListOptions, type ListSpec, openList } from '@nexus/kit/tables/list'
 import { agreedMarkOf } from '@nexus/kit/tables/list-amounts'
-import { plainNumber } from '@nexus/kit/tables/numbers'
+import { type DecimalMark, plainNumber } from '@nexus/kit/tables/numbers'
 import { type Address, getAddress } from 'viem'
 import { ACCOUNT_COLUMNS } from '../../terms/distribution/households.ts'
 import { MAX_LISTED_MEMBERS, type Member } from './buy.ts'
@@ -20,11 +21,23 @@ const COLUMNS = {
     names: ACCOUNT_COLUMNS,
     spellings: [columnName],
     role: 'account',
+    form: 'address',
     ifMissing: 'no column of accounts: call it "account" in the header',
   },
   earlier: { names: ['earlier accounts', 'earlier account'], spellings: [columnName] },
-  sum: { names: SUM_COLUMNS, spellings: [(field: string) => splitHeader(field).name], role: 'amount' },
+  amount: {
+    names: SUM_COLUMNS,
+    spellings: [(field: string) => splitHeader(field).name],
+    role: 'amount',
+    form: 'amount',
+  },
 } as const
+const NEEDS_SUMS = {
+  ifMissing: 'no column of sums: call it "sum insured" in the header',
+  remedies: [orByInput('give all the same', 'amount')],
+}
+
+export type MembersOptions = ListOptions & KnownAccounts
 
 /** Takes `Sum insured (nxUSD)` apart. */
 function splitHeader(field: string): { name: string; unit: string | undefined } {
@@ -52,12 +65,19 @@ interface Row {
  * @param eachAssets the sum insured of every member, for a table of accounts alone
  * @throws Refusal
  */
-export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, options: ListOptions = {}): Member[] {
-  const list = openMembers(bytes, unit, options)
-  const place = sumPlace(list.header.names, unit, eachAssets === undefined)
+export const readMembers = (
+  bytes: Uint8Array,
+  unit: Unit,
+  eachAssets?: bigint,
+  options: MembersOptions = {},
+): Member[] => askOnce(options, one => readTable(bytes, unit, eachAssets, one))
+
+function readTable(bytes: Uint8Array, unit: Unit, eachAssets: bigint | undefined, options: MembersOptions): Member[] {
+  const list = openMembers(bytes, unit, eachAssets === undefined, options)
+  if (options.columns?.['amount'] === undefined) requireOneSum(list.header.names, unit, eachAssets === undefined)
   const sums: Row[] = []
-  list.eachRow(({ fields, line }) => sums.push({ value: tidy(fields[place]), line }))
-  const readSum = eachAssets === undefined ? sumReader(sums, unit) : () => eachAssets
+  list.eachRow(({ cell, line }) => sums.push({ value: cell('amount'), line }))
+  const readSum = eachAssets === undefined ? sumReader(sums, unit, options.decimalMark) : () => eachAssets
   const lines = new Map<Address, number>()
   const members: Member[] = []
   list.readRows(({ cell, fields, line }) => {
@@ -78,19 +98,29 @@ export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, 
     const earlierAccounts = cell('earlier')
       .match(/[^\s,;]+/g)
       ?.map(one => getAddress(accountOf(one, line)))
-    const sumInsuredAssets = readSum({ value: tidy(fields[place]), line })
+    const sumInsuredAssets = readSum({ value: cell('amount'), line })
     members.push({ holder, sumInsuredAssets, ...(earlierAccounts && { earlierAccounts }) })
   })
   return members
 }
 
-function openMembers(bytes: Uint8Array, { symbol }: Unit, options: ListOptions) {
-  const token = { names: [], role: 'token', meaning: (text: string) => (text || symbol).toLowerCase() } as const
+function openMembers(bytes: Uint8Array, { symbol }: Unit, needsSums: boolean, options: MembersOptions) {
+  const meaning = (text: string) => (text === '' || isSignOf(symbol, text) ? symbol : text).toLowerCase()
+  const spec: ListSpec<keyof typeof COLUMNS | 'token'> = {
+    ...LIMIT,
+    columns: {
+      ...COLUMNS,
+      amount: { ...COLUMNS.amount, ...(needsSums && NEEDS_SUMS) },
+      token: { names: [], role: 'token', meaning },
+    },
+    readsStatuses: true,
+    symbols: [symbol],
+    markRow: ({ cell }) => markUnchecked(cell('account'), options),
+  }
   try {
-    return openList(bytes, { ...LIMIT, columns: { ...COLUMNS, token }, readsStatuses: true }, options)
+    return openList(bytes, spec, options)
   } catch (error) {
-    if (!(error instanceof Refusal) || error.code !== 'no-column') throw error
-    openList(bytes, { ...LIMIT, columns: PHONE_COLUMNS }, options) // without phones, it refuses in the same words
+    if (!(error instanceof Refusal) || error.code !== 'no-column' || !hasOnlyPhones(bytes, options)) throw error
     throw new Refusal(
       ONLY_PHONES,
       'the table has phone numbers, and no column of accounts called "account". The seller\'s payments service insures members who have only a phone',
@@ -98,10 +128,32 @@ function openMembers(bytes: Uint8Array, { symbol }: Unit, options: ListOptions) 
   }
 }
 
-function sumPlace(header: readonly string[], { symbol }: Unit, needsSums: boolean): number {
+function hasOnlyPhones(bytes: Uint8Array, { sheet, encoding }: ListOptions): boolean {
+  let hasAddress = false
+  try {
+    openList(bytes, { ...LIMIT, columns: PHONE_COLUMNS }, { sheet, encoding }).eachRow(({ fields }) => {
+      hasAddress ||= fields.some(field => /^\s*0x/.test(field))
+    })
+    return !hasAddress
+  } catch (error) {
+    if (error instanceof Refusal) return false
+    throw error
+  }
+}
+
+/** Says whether a text, such as `$` or `USD`, names the currency of a token. */
+const isSignOf = (symbol: string, text: string): boolean =>
+  /^(usd|us\$|\$)$/i.test(text) ? isTokenOf(symbol, 'USD') : text.toLowerCase() === symbol.toLowerCase()
+
+function requireOneSum(header: readonly string[], { symbol }: Unit, needsSums: boolean): void {
   const names = header.map(field => {
     const { name, unit: stated } = splitHeader(field)
-    if (stated !== undefined && SUM_COLUMNS.includes(name) && stated !== columnName(symbol))
+    if (
+      stated !== undefined &&
+      SUM_COLUMNS.includes(name) &&
+      stated !== columnName(symbol) &&
+      !isSignOf(symbol, stated)
+    )
       throw new Refusal('other-unit', `the column "${excerpt(field)}" is not in ${symbol}: convert its sums`)
     return name
   })
@@ -111,22 +163,17 @@ function sumPlace(header: readonly string[], { symbol }: Unit, needsSums: boolea
       'which-column',
       `the column "${found}" and the amount for all both give the sums: leave out one of them`,
     )
-  if (needsSums && !found)
-    throw new Refusal(
-      'no-column',
-      'no column of sums: call it "sum insured" in the header',
-      {},
-      { remedies: [orByInput('give all the same', 'amount')] },
-    )
   if (other) throw new Refusal('which-column', `"${found}" and "${other}" can both be the sum insured: rename one`)
-  return found ? names.indexOf(found) : -1
 }
 
-function sumReader(rows: readonly Row[], { symbol, decimals }: Unit): (row: Row) => bigint {
-  const bare = (value: string) => (value.endsWith(symbol) ? value.slice(0, -symbol.length).trim() : value)
+function sumReader(rows: readonly Row[], { symbol, decimals }: Unit, given?: DecimalMark): (row: Row) => bigint {
+  const bare = (value: string) =>
+    value.replace(/^[^\d\s.,+-]+\s*|\s*[^\d\s.,]+$/g, sign => (isSignOf(symbol, sign.trim()) ? '' : sign))
   const mark = agreedMarkOf(
     rows.map(({ value, line }) => ({ value: bare(value), line })),
     'sum',
+    false,
+    given,
   )
   return ({ value, line }) => {
     const refuse = (what: string) =>

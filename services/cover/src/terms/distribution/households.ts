@@ -64,6 +64,7 @@ export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice 
     account: {
       names: COLUMNS.account,
       role: 'account',
+      form: 'address',
       chosen: choice.account,
       ifMissing: NO_ACCOUNTS,
       remedies: [orByInput('name it with', 'accountColumn')],
@@ -73,13 +74,14 @@ export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice 
       : {
           names: COLUMNS.weight,
           role: 'amount',
+          form: 'amount',
           chosen: choice.weight,
           ifMissing: NO_WEIGHTS,
           remedies: [orByInput('name it with', 'weightColumn'), orByInput('say', 'equal')],
         },
   }
   const list = openList(source, { noun: 'households', maxRows: MAX_HOUSEHOLDS, columns, readsStatuses: true }, choice)
-  if (!choice.equal && choice.weight === undefined) requireOneWeight(list.header)
+  if (!choice.equal && (choice.weight ?? choice.columns?.['weight']) === undefined) requireOneWeight(list.header)
   let count = 0
   // The decimal mark depends only on the shapes of the numbers, so the first cell of each shape is enough.
   const shapes = new Map<string, { value: string; line: number }>()
@@ -91,7 +93,7 @@ export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice 
   })
   const { totalWeight, weigh } = choice.equal
     ? { totalWeight: BigInt(count), weigh: () => 1n }
-    : readWeights(list.eachRow, agreedMarkOf([...shapes.values()], 'weight'))
+    : readWeights(list.eachRow, agreedMarkOf([...shapes.values()], 'weight', false, choice.decimalMark))
   return {
     table: list.table,
     count,

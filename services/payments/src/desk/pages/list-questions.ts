@@ -3,6 +3,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
 import { excerpt } from '@nexus/kit/refusal'
+import { mergeAnswers } from '@nexus/kit/tables/answers'
 import { wordOf } from '../../people/lists/columns.ts'
 import type { Problem } from '../../people/lists/problem.ts'
 import type { FieldChoice, ListQuestion } from '../../people/lists/question.ts'
@@ -11,6 +12,7 @@ import { type Answers, type List, listPath } from '../lists.ts'
 import { pageMessage } from '../messages.ts'
 import { actions, type Content, capital, card, folded, quiet, when } from '../parts.ts'
 import type { Visit } from '../routes.ts'
+import { readGroups, readingFields } from './list-reading.ts'
 
 const TITLES = { encoding: 'How was the file saved?', decimalMark: 'Which sign marks decimals?', sheet: 'Which sheet?' }
 const MARKS: Readonly<Record<string, string>> = {
@@ -48,7 +50,7 @@ export function harmlessForm({ forms }: Visit, list: List, problems: readonly Pr
           columns.map(name => [name, name]),
         ),
         quiet(
-          'Your answer is kept for the next file with these columns. A row stays held if it says that its person has died or must not be paid.',
+          'The next file with these columns is asked only about new values. A row stays held if it says that its person has died or must not be paid.',
         ),
         actions(button('Release its rows')),
       ),
@@ -87,15 +89,20 @@ export function questionCard({ forms }: Visit, list: List, question: ListQuestio
     ])
   }
   const choices: Choice[] = [['', 'Not in the file'], ...headerChoices(question.headers)]
+  const { proposal } = question
   const selects = (fields: readonly FieldChoice[]) =>
     html`<div class="columns">${fields.map(({ column, label, chosen, suggested }) => forms.select(`column.${column}`, capital(label), choices, { value: chosen ?? suggested ?? '' }))}</div>`
-  const isShown = (one: FieldChoice) => isMain(one) || (list.answers.sale !== undefined && one.column === 'place')
+  const isShown = (one: FieldChoice) =>
+    isMain(one) || Boolean(one.suggested) || (list.answers.sale !== undefined && one.column === 'place')
   return card('Which column is which?', [
     why,
-    when(question.doubtful, () => quiet('Check the columns below. If you continue, the others count as harmless.')),
+    when(proposal?.answers.ignoreColumn?.length || question.doubtful, () =>
+      quiet('Check the columns and the groups below. If you continue, the others count as harmless.'),
+    ),
     forms.form(
       action,
       selects(question.fields.filter(isShown)),
+      proposal ? readingFields({ forms }, proposal.reading) : '',
       folded(
         'The same amount for everybody',
         forms.field('amount', 'Amount for each person', { value: list.answers.amount ?? '', isOptional: true }),
@@ -112,6 +119,8 @@ export function readAnswer(sent: Submission, list: List, question: ListQuestion)
   if (question.about === 'purpose') throw inputError('which-purpose', question.message)
   const ignore = (more: readonly string[]) => [...new Set([...(list.answers.ignoreColumn ?? []), ...more])]
   if (sent.fields.has('harmless')) return { ignoreColumn: ignore([sent.required('harmless', 'a column')]) }
+  const { includeRows, excludeRows } = list.answers
+  if (sent.fields.has('groups')) return readGroups(sent, { includeRows, excludeRows })
   if (sent.fields.has('decimalMark')) return { decimalMark: sent.oneOf('decimalMark', ['.', ','], 'a sign') }
   if (question.about === 'meaning')
     return { columns: { ...list.answers.columns, [sent.oneOf('otherMeaning', [question.column], 'a column')]: '' } }
@@ -124,11 +133,18 @@ export function readAnswer(sent: Submission, list: List, question: ListQuestion)
     const isAnswer = header !== null && header !== chosen && (header !== '' || isOpen)
     return isAnswer ? [[column, header]] : []
   })
+  // The form has sent the columns, so of the proposal only the rest counts.
+  const {
+    columns: _,
+    ignoreColumn = question.proposal ? [] : question.doubtful,
+    ...proposed
+  } = question.proposal?.answers ?? {}
   return {
+    ...readGroups(sent, mergeAnswers({ includeRows, excludeRows }, proposed)),
     columns: { ...list.answers.columns, ...Object.fromEntries(chosen) },
     amount: sent.text('amount') || undefined,
-    ...(question.doubtful && {
-      ignoreColumn: ignore(question.doubtful.filter(name => !chosen.some(([, header]) => header === name))),
+    ...(ignoreColumn && {
+      ignoreColumn: ignore(ignoreColumn.filter(name => !chosen.some(([, header]) => header === name))),
     }),
   }
 }

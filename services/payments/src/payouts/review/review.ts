@@ -61,7 +61,7 @@ export function reviewImport(store: Store, number: number, at: string): Review {
     ...checkApproval(store, number, at),
     repeats: findRepeats(store, number, at),
     warnings: warnings.flatMap(one => one || []),
-    remarks: readRemarks(store, number),
+    remarks: [...(source?.reading ?? []), ...readRemarks(store, number)],
     numbersFrom: source?.numbers || null,
     exchange: rate?.text ?? null,
   }

@@ -1,6 +1,7 @@
 import { excerpt, Refusal } from '@nexus/kit/refusal'
+import { findCurrencies, isWord } from '@nexus/kit/tables/currencies'
 import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
-import { findCurrencies, isWord, readCurrency, splitAmount } from '../../formats/currency-signs.ts'
+import { readCurrency, splitAmount } from '../../formats/currency-signs.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 import { toListField } from './columns.ts'
 import { readCountry } from './countries.ts'

@@ -1,5 +1,6 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { Refusal } from '@nexus/kit/refusal'
+import { findProposal, proposing } from '@nexus/kit/tables/ask-once'
 import { markOf } from '@nexus/kit/tables/list-amounts'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { currencyDecimals, moneyText, readUnits } from '../../formats/currency.ts'
@@ -67,6 +68,7 @@ function findMark(cells: readonly { value: string; line: number }[]): DecimalMar
     if (!(cause instanceof Refusal)) throw cause
     const { code, message, details } = cause
     const remedy = { name: 'decimalMark', value: true, isAlternative: true } as const
-    throw new Question({ about: 'decimalMark', code, message, choices: ['.', ','] }, [remedy], '', details)
+    const question = new Question({ about: 'decimalMark', code, message, choices: ['.', ','] }, [remedy], '', details)
+    throw proposing(question, () => findProposal(cause))
   }
 }

@@ -1,7 +1,7 @@
 import type { ListField } from '@nexus/kit/remedies'
+import { findCurrencies } from '@nexus/kit/tables/currencies'
 import { STATUS_HEADERS } from '@nexus/kit/tables/status-words'
 import { wordSet } from '@nexus/kit/tables/words'
-import { findCurrencies } from '../../formats/currency-signs.ts'
 import { plainWords } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 
@@ -200,3 +200,7 @@ export function resembles(header: string, column: Column): boolean {
 /** Finds the column that a user means by its own name, such as `person`, or by its usual header, such as `id`. */
 export const findColumn = (field: string): Column | undefined =>
   COLUMNS.find(one => [one, usualHeader(one)].map(headerKey).includes(headerKey(field)))
+
+/** The column that says where the money goes. */
+export const targetColumn = (template: Template): Column =>
+  paysCash(template) ? 'place' : !isBank(template) && paysPhones(template) ? 'phone' : 'account'

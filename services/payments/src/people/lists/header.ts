@@ -1,23 +1,25 @@
 import { createHash } from 'node:crypto'
+import type { ListAnswers } from '@nexus/kit/tables/answers'
+import { findCurrencies } from '@nexus/kit/tables/currencies'
 import type { Dialect } from '@nexus/kit/tables/dialect'
 import { headerCandidates } from '@nexus/kit/tables/header'
-import { findLabels, labelOf } from '@nexus/kit/tables/header-words'
+import { findLabels } from '@nexus/kit/tables/header-words'
 import { tidy } from '@nexus/kit/tables/list'
 import { withoutDirection, wordSet } from '@nexus/kit/tables/words'
-import { findCurrencies, withCurrencyCode } from '../../formats/currency-signs.ts'
+import { withCurrencyCode } from '../../formats/currency-signs.ts'
 import { isBank, paysCash, type Template, usesValue } from '../../formats/template.ts'
-import { COLUMNS, type Column, columnsOf, headerKey, readFallbackHeader, readHeader } from './columns.ts'
+import { COLUMNS, type Column, columnsOf, headerKey, readFallbackHeader, readHeader, targetColumn } from './columns.ts'
 
 /** The header of each column that the officer has chosen. An empty one says that the list has no such column. */
 export type Mapping = Partial<Record<Column, string>>
 
-/** What is kept for the next file with the same headers. */
-export type KeptColumns = Mapping & { harmless?: string[] }
+/** What is kept for the next file with the same headers. `harmless` has the entries of `openKept`, and `secret` is never stored. */
+export type KeptColumns = Mapping & { harmless?: string[]; secret?: string }
 
-export interface HeaderChoices {
+export type RowAnswers = Pick<ListAnswers, 'ignoreColumn' | 'includeRows' | 'excludeRows'>
+
+export interface HeaderChoices extends RowAnswers {
   columns?: Mapping | undefined
-  /** The columns that are harmless, although they could hold a status, a remark, the amount or the number. An empty name takes earlier answers back. */
-  ignoreColumn?: readonly string[] | undefined
   /** One amount for everybody, for a list that has none. */
   amount?: string | undefined
   /** Earlier choices, by the `signature` of their headers. */
@@ -37,8 +39,12 @@ export interface Header extends Dialect {
   mapping: Mapping
   /** The choices that were kept. */
   keptMapping: Mapping
-  /** The places of the columns that the officer has called harmless, of this file and of an earlier one. */
-  harmless: { named: number[]; kept: number[] }
+  /** What the officer has said of this file's rows. */
+  answers: RowAnswers
+  /** The values that were accepted in earlier files. */
+  earlier: { entries: readonly string[]; secret: string | undefined }
+  /** The place of what shows that a line is a person's, and that of the amounts. */
+  shape: { payee: number; isDestination: boolean; amount: number }
   /** Where each column may be. */
   places: Record<Column, number[]>
   /** Required columns without a place. */
@@ -74,17 +80,14 @@ export const NAME_PARTS = ['givenName', 'middleName', 'familyName'] as const
 function placeColumns(
   fields: readonly string[],
   template: Template,
-  { columns, ignoreColumn = [], amount, kept, isOfMembers }: HeaderChoices,
+  { columns, ignoreColumn = [], includeRows, excludeRows, amount, kept, isOfMembers }: HeaderChoices,
 ) {
   const plain = fields.map(field => tidy(withoutDirection(field)).replace(/\s+/g, ' '))
   const names = numberRepeats(plain)
   const signature = createHash('sha256').update(names.map(headerKey).filter(Boolean).sort().join()).digest('hex')
-  const { harmless: earlier = [], ...keptMapping } = kept?.get(signature) ?? {}
+  const { harmless = [], secret, ...keptMapping } = kept?.get(signature) ?? {}
   const mapping = { ...keptMapping, ...columns }
-  const harmless = {
-    named: findLabels(names, ignoreColumn.filter(Boolean)),
-    kept: ignoreColumn.includes('') ? [] : findLabels(names, earlier).filter(place => place >= 0),
-  }
+  const earlier = { entries: ignoreColumn.includes('') ? [] : harmless, secret }
   const isOdk = plain.includes('SubmitterID') || plain.includes('meta-instanceID')
   const isForm = isOdk || plain.includes('_uuid') || plain.includes('_submission_time')
   // In a form, `phonenumber` is the SIM card of the enumerator's device, and ODK's `Status` is about decryption.
@@ -131,20 +134,14 @@ function placeColumns(
   else fallBack(...required.filter(column => column !== 'name'))
   separateIds(places, plain, mapping)
   const missing = required.filter(column => places[column].length === 0 && !(column === 'name' && hasParts))
-  return { names, signature, mapping, keptMapping, harmless, places, missing }
+  const [payee = -1] = places[paysCash(template) ? 'person' : targetColumn(template)]
+  const shape = { payee, isDestination: !paysCash(template), amount: places.amount[0] ?? -1 }
+  const answers = { ignoreColumn, includeRows, excludeRows }
+  return { names, signature, mapping, keptMapping, answers, earlier, shape, places, missing }
 }
 
 /** The officer has said that the list has no IDs, so each number stands for one person. Cash has no number. */
 export const hasNoIds = ({ person }: Mapping, template: Template): boolean => person === '' && !paysCash(template)
-
-export const listHarmless = ({ names, harmless }: Header): string[] => [
-  ...new Set([...harmless.kept, ...harmless.named].map(place => labelOf(names, place))),
-]
-
-export function toKeptColumns(header: Header, mapping = header.mapping): KeptColumns {
-  const harmless = listHarmless(header)
-  return harmless.length > 0 ? { ...mapping, harmless } : mapping
-}
 
 /** Beside a national ID, the list's own ID is the person's. Alone, "ID number" may be a member's number, which other lists use too. */
 function separateIds(places: Header['places'], names: readonly string[], mapping: Mapping): void {
@@ -171,6 +168,7 @@ function numberRepeats(names: readonly string[]): string[] {
 function findChosen(names: readonly string[], chosen: string): number[] {
   const key = headerKey(chosen)
   if (chosen !== '' && names.includes(chosen)) return [names.indexOf(chosen)]
+  if (/^column \d+$/.test(chosen)) return findLabels(names, [chosen]).filter(place => names[place] === '')
   return names.flatMap((name, place) => (key !== '' && headerKey(name) === key ? [place] : []))
 }
 

@@ -1,21 +1,24 @@
+import { isDeepStrictEqual } from 'node:util'
 import { readPhone } from '@nexus/kit/destination'
 import { excerpt, Refusal } from '@nexus/kit/refusal'
+import { openKept } from '@nexus/kit/tables/answers'
 import { findLabels } from '@nexus/kit/tables/header-words'
-import { describeHeading, followHeadings } from '@nexus/kit/tables/headings'
 import { hasExtraCells, tidy, visitRows } from '@nexus/kit/tables/list'
 import { createSplitCheck, SPLIT_AMOUNT } from '@nexus/kit/tables/list-amounts'
+import type { DecimalMark } from '@nexus/kit/tables/numbers'
+import { type Doubt, type OpenReading, openReading } from '@nexus/kit/tables/reading'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { recordsBelow } from '@nexus/kit/tables/table'
 import { withoutDirection } from '@nexus/kit/tables/words'
 import { latinDigits, plainWords } from '../../formats/letters.ts'
 import { phoneId } from '../../formats/same-person.ts'
 import { isBank, paysPhones, type Template } from '../../formats/template.ts'
 import type { Column } from './columns.ts'
-import { type Header, hasNoIds, NAME_PARTS } from './header.ts'
+import { type Header, hasNoIds, type KeptColumns, type Mapping, NAME_PARTS } from './header.ts'
 import type { Problem } from './problem.ts'
-import { listTable } from './records.ts'
-import { explain, openStatusCheck } from './review.ts'
-import { requireSettled } from './settle-columns.ts'
+import { listBody, listRecords } from './records.ts'
+import { explain, toStatusOptions } from './review.ts'
+import { listRivalRules } from './rivals.ts'
+import { requireNoRivals, requireSettled, usedColumns } from './settle-columns.ts'
 import type { ListSheet } from './sheets.ts'
 import { warnOfUnread } from './unread-columns.ts'
 
@@ -38,7 +41,7 @@ export const isRelease = ({ row, column, value }: Correction): boolean =>
 
 export interface TableChoices {
   amount?: string | undefined
-  ignoreColumn?: readonly string[] | undefined
+  decimalMark?: DecimalMark | undefined
   /** The column of amounts was chosen by its header, and not by the officer. */
   isAmountGuessed?: boolean | undefined
   corrections?: readonly Correction[] | undefined
@@ -66,6 +69,7 @@ export interface TableRow {
 
 export interface Table {
   header: Header
+  reading: OpenReading
   /** About columns and statuses that are not understood. */
   findWarnings?(): ListWarning[]
   /** It can be called again: a list of many people must not be in memory as a whole. */
@@ -87,7 +91,7 @@ const NUMBERS: ReadonlySet<Column> = new Set([
 
 /** The rows of a sheet by their columns. @throws Refusal */
 export function readTable(
-  { text, header, hiddenRows, isWorkbook }: ListSheet,
+  { text, header, marks, isWorkbook }: ListSheet,
   template: Template,
   choices: TableChoices,
 ): Table {
@@ -96,17 +100,28 @@ export function readTable(
       'no-column',
       'there is no header: the first row names the columns, such as id, name, phone and amount',
     )
-  const absent = choices.ignoreColumn?.find(name => name && findLabels(header.names, [name]).includes(-1))
-  if (absent) throw new Refusal('no-column', `no column is called "${excerpt(absent)}": spell it as in the header`)
-  requireSettled(text, header, template, choices)
-  const { places } = header
+  const { places, earlier } = header
+  const body = listBody(text, header)
+  body.requireHeaderFirst()
+  requireSettled(text, header, template, choices.amount)
+  const layout = {
+    ...listRivalRules(text, header, template, choices.isAmountGuessed),
+    header,
+    body,
+    marks,
+    fields: new Map(usedColumns(template).map(column => [column, places[column][0] ?? -1])),
+    amountField: 'amount',
+    currency: template.currency,
+    decimalMark: choices.decimalMark,
+    statuses: toStatusOptions(header),
+  }
+  const reading = openReading(layout, header.answers, openKept(earlier.entries, earlier.secret))
+  requireNoRivals(text, header, template, reading)
   const corrections = Map.groupBy(choices.corrections ?? [], ({ row }) => row)
   const leftOut = new Set(choices.leftOut)
-  const eachRecord = recordsBelow(listTable(text), header)
-  const statuses = openStatusCheck(header, eachRecord)
   /** The columns that have said something of a row. */
   const remarked = new Set<string>()
-  const isSplit = createSplitCheck(header, eachRecord, isWorkbook ? -1 : (places.amount[0] ?? -1))
+  const isSplit = createSplitCheck(header, listRecords(text, header), isWorkbook ? -1 : (places.amount[0] ?? -1))
   const isByNumber = hasNoIds(header.mapping, template)
   const submissionPlace = header.names.findIndex(name => /^(_uuid|(meta[-/])?instanceID)$/.test(name))
   const hasParts = NAME_PARTS.some(part => places[part].length > 0)
@@ -124,39 +139,41 @@ export function readTable(
   }
   const cells = (column: Column) =>
     correction(column) === undefined ? places[column].map(place => clean(fields[place], column)) : [cell(column)]
-  const judge = (row: number, heading: number | undefined): Pick<TableRow, 'held' | 'remark' | 'said'> => {
-    if (heading) return { held: { kind: 'not approved', problem: describeHeading(heading) }, remark: '', said: [] }
-    if (isSplit(fields)) return { held: { kind: 'wrong amount', problem: SPLIT_AMOUNT }, remark: '', said: [] }
-    const { objections, passed } = statuses.check(fields)
-    const said = [...objections, ...passed]
-    for (const { column } of said) remarked.add(column)
-    const remark = said
-      .map(({ column, text }) => `"${excerpt(column)}" ${text ? `says "${text}"` : 'is empty'}`)
-      .sort()
-      .join(', ')
+  const judge = (row: number): Pick<TableRow, 'held' | 'remark' | 'said'> => {
+    const { isLeftOut, doubts, all, said } = reading.judge(fields, row)
+    const heading = doubts.find(({ kind }) => kind === 'heading')
+    if (heading) return { held: explain(heading, row), remark: '', said: [] }
+    if (!isLeftOut && isSplit(fields))
+      return { held: { kind: 'wrong amount', problem: SPLIT_AMOUNT }, remark: '', said: [] }
+    for (const { column, place } of all) if (place !== -1) remarked.add(column)
+    const remark = all.map(describeDoubt).sort().join(', ')
+    if (isLeftOut) return { held: { kind: 'left out', problem: LEFT_OUT }, remark, said }
     const isShifted = [',', ' '].includes(header.delimiter) && hasExtraCells(fields, header)
+    // A release is kept for the next file, so it lets no marked row count.
     const isReleased = correction('status') === release(row).value
-    const objection = objections.find(({ kind }) => kind === 'excluded' || !(isReleased || isShifted))
-    if (objection) return { held: { kind: 'not approved', ...explain(objection, row) }, remark, said }
-    if (hiddenRows.has(row)) return { held: { kind: 'left out', problem: HIDDEN }, remark, said }
-    return { held: isShifted ? { kind: 'wrong amount', problem: SHIFTED } : null, remark, said }
+    const doubt =
+      doubts.find(({ kind }) => kind === 'excluded') ??
+      doubts.find(({ kind }) => kind === 'mark') ??
+      (isReleased || isShifted ? undefined : doubts[0])
+    return {
+      held: doubt ? explain(doubt, row) : isShifted ? { kind: 'wrong amount', problem: SHIFTED } : null,
+      remark,
+      said,
+    }
   }
-  const eachRow = (isChanged: boolean) => (visit: (row: TableRow) => void) => {
-    const findHeading = header.mapping.status === '' ? undefined : followHeadings(text, header)
-    visitRows(listTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
-      // A heading that the officer has left out still holds the rows below it.
-      const heading = findHeading?.(record, row)
+  const eachRow = (isChanged: boolean) => (visit: (row: TableRow) => void) =>
+    visitRows(body.table, header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
       if (isChanged && leftOut.has(row)) return
       fields = record
       corrected = isChanged ? corrections.get(row) : undefined
-      const { held, remark, said } = judge(row, heading)
+      const { held, remark, said } = judge(row)
       visit({ row, cell, cells, written, held, remark, said, submission: fields[submissionPlace] ?? '' })
     })
-  }
   return {
     header,
+    reading,
     findWarnings: () => [
-      ...warnOfUnread(text, header, template, [...statuses.places, ...findLabels(header.names, [...remarked])]),
+      ...warnOfUnread(text, header, template, [...reading.reviewed, ...findLabels(header.names, [...remarked])]),
       ...(isByNumber
         ? [{ code: 'no-ids', message: 'the list has no IDs, so each number counts as one person' } as const]
         : []),
@@ -166,7 +183,28 @@ export function readTable(
   }
 }
 
-const HIDDEN = 'the row is hidden, perhaps by a filter: show it if this person is to be paid'
+function describeDoubt({ kind, column, text }: Doubt): string {
+  if (kind === 'mark' || kind === 'heading') return `${column} ${text}`.trim()
+  return `"${excerpt(column)}" ${text ? `says "${text}"` : 'is empty'}`
+}
+
+/**
+ * Returns what to keep for the next file with these headers, or null if nothing is new. Call it after a pass over the rows.
+ * @param secret is part of the key by which values are hashed
+ */
+export function toKeptColumns(
+  { header, reading }: Table,
+  secret?: string,
+  mapping: Mapping = header.mapping,
+): KeptColumns | null {
+  const { earlier, answers, keptMapping } = header
+  const harmless = reading.listKept(openKept(earlier.entries, secret))
+  const isSame = harmless.length === earlier.entries.length && isDeepStrictEqual(mapping, keptMapping)
+  if (isSame && !answers.ignoreColumn?.includes('')) return null
+  return harmless.length > 0 ? { ...mapping, harmless } : mapping
+}
+
+const LEFT_OUT = 'the row is in a group that does not count'
 const SHIFTED = 'the row has more cells than the header: put quotes around a cell such as "4,500"'
 
 /** The same for each spelling of a number. A wrong number gets an ID too, so that the row is held for its number. */

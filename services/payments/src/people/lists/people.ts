@@ -1,6 +1,7 @@
 import { type Destination, readAccount, readPhone } from '@nexus/kit/destination'
 import { Refusal } from '@nexus/kit/refusal'
 import { languageOf, smsLanguages } from '@nexus/kit/sms-languages'
+import type { Trial } from '@nexus/kit/tables/ask-once'
 import { printWarning } from '@nexus/kit/tables/list'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
@@ -18,7 +19,7 @@ import { readNationalId, scopedId } from '../register/identity.ts'
 import { cellChecker, requireAmountAgrees, requireCodesAgree, requireHeaderAgrees } from './agreement.ts'
 import { amountReader, MULTIPLIER } from './amounts.ts'
 import { readBirthDate } from './birth-date.ts'
-import { type Column, columnsOf, wordOf } from './columns.ts'
+import { type Column, columnsOf, targetColumn, wordOf } from './columns.ts'
 import { readCountry } from './countries.ts'
 import { indexByKey } from './key-index.ts'
 import { lostCorrectionFinder } from './lost-corrections.ts'
@@ -67,7 +68,7 @@ export interface PeopleRead {
 }
 
 /** The officer's answers to what a file leaves open. */
-export interface ListChoices extends SheetChoices, TableChoices {
+export interface ListChoices extends SheetChoices, TableChoices, Trial {
   decimalMark?: DecimalMark | undefined
   /** Whose IDs the list has. */
   cooperative?: string | undefined
@@ -100,6 +101,8 @@ export function readList(
   requireHeaderAgrees(table.header, template)
   requireCodesAgree(sheet.text, table.header, template)
   const readAmount = listAmounts(table, template, choices)
+  table.reading.requireTotals(template.currency)
+  choices.onReading?.(table.reading.describe)
   const readRow = rowReader(template, readAmount, choices.cooperative)
   const findLost = lostCorrectionFinder(table, choices, readRow)
   const held: HeldRow[] = []
@@ -122,7 +125,6 @@ export function readList(
       others.push(person)
       const amount =
         row.held || found.column === 'currency' ? '' : readAmount(row.cell('amount'), row.cell('multiplier'))
-      // A row without an ID can be the list's total.
       if (typeof amount === 'bigint' && person !== '' && (row.cell('name') || row.cell(targetColumn(template))))
         held.push({ row: row.row, person, amount, kind: found.kind })
     } else {
@@ -193,10 +195,6 @@ export function readProblemRows(
   })
   return rows
 }
-
-/** The column that says where the money goes. */
-export const targetColumn = (template: Template): Column =>
-  paysCash(template) ? 'place' : !isBank(template) && paysPhones(template) ? 'phone' : 'account'
 
 function rowReader(
   template: Template,

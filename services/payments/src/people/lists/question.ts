@@ -1,5 +1,9 @@
 import { Refusal } from '@nexus/kit/refusal'
 import type { Remedy } from '@nexus/kit/remedies'
+import type { ListAnswers } from '@nexus/kit/tables/answers'
+import { findReadingQuestion } from '@nexus/kit/tables/ask-once'
+import type { Reading } from '@nexus/kit/tables/describe'
+import { SheetQuestion } from '@nexus/kit/tables/sheets'
 import type { Column } from './columns.ts'
 
 /** One thing that a list can say of a person, and where the file has it. */
@@ -23,6 +27,8 @@ export type ListQuestion = { code: string; message: string } & (
       headers: { name: string; samples: string[] }[]
       fields: FieldChoice[]
       doubtful?: string[] | undefined
+      /** The answers that would take the list, and how it would then be read. */
+      proposal?: { answers: ListAnswers; reading: Reading } | undefined
     }
   | { about: 'encoding' | 'decimalMark' | 'sheet'; choices: string[] }
   | { about: 'meaning'; column: Column }
@@ -42,4 +48,21 @@ export class Question extends Refusal {
   get question(): ListQuestion {
     return this.#question
   }
+}
+
+/** Returns what an error asks of the officer, or null. If one confirmation would take the list, the question has the whole reading. */
+export function findQuestion(error: unknown): ListQuestion | null {
+  if (error instanceof Question || error instanceof SheetQuestion) return error.question
+  const asked = findReadingQuestion(error)
+  if (!asked)
+    return error instanceof Refusal && error.cause instanceof Question && error.code === error.cause.code
+      ? { ...error.cause.question, message: error.message }
+      : null
+  const questions = asked.doubts.flatMap(doubt => findQuestion(doubt) ?? [])
+  const [first = null] = questions
+  const { proposed: answers, reading } = asked
+  if (first?.about !== 'columns' || !reading) return first
+  const fields = first.fields.map(one => ({ ...one, suggested: answers.columns?.[one.column] ?? one.suggested }))
+  const message = questions.map(one => one.message).join('. ')
+  return { ...first, message, fields, proposal: { answers, reading } }
 }

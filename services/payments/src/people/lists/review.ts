@@ -1,9 +1,10 @@
 /** Says why a row of a list is held for its status or its remarks. The reader of all lists judges them. */
 
 import { excerpt } from '@nexus/kit/refusal'
+import { nameLine } from '@nexus/kit/tables/answers'
+import { type Doubt, describeMark } from '@nexus/kit/tables/reading'
 import { isHeld, isNo, isYes, readDeparture, saysStop } from '@nexus/kit/tables/status-words'
-import { createStatusCheck, type Objection } from '@nexus/kit/tables/statuses'
-import type { EachRecord } from '@nexus/kit/tables/table'
+import type { StatusOptions } from '@nexus/kit/tables/statuses'
 import { wordSet } from '@nexus/kit/tables/words'
 import { toListField } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
@@ -13,37 +14,44 @@ const is121Status = wordSet(
   'new, imported, invited, registered, validated, completed, startedRegistration, selectedForValidation, noLongerEligible, inclusionEnded, duplicate',
 )
 
-export const openStatusCheck = ({ names, places, mapping, harmless }: Header, eachRecord: EachRecord) =>
-  createStatusCheck(names, eachRecord, {
-    read: Object.values(places).flat(),
-    names: [...places.name, ...NAME_PARTS.flatMap(part => places[part])],
-    found: places,
-    chosen: mapping,
-    harmless: harmless.named,
-    kept: harmless.kept,
-  })
+export const toStatusOptions = ({ places, mapping }: Header): StatusOptions => ({
+  read: Object.values(places).flat(),
+  names: [...places.name, ...NAME_PARTS.flatMap(part => places[part])],
+  found: places,
+  chosen: mapping,
+})
 
 const DOUBTS = {
   departure: 'may say that this person has died or left',
   'unknown-status': 'has an unknown status',
   remark: 'has a remark',
+  'new-value': 'has a value that no earlier file had there',
   unreviewed: 'has no approval, and other rows do',
 }
 
 /** Says why a row is held. It quotes known words only: a cell may hold anything, also a name. */
-export function explain(
-  { kind, column, text, program, isRemark }: Objection,
-  row: number,
-): Omit<Problem, 'row' | 'kind'> {
-  if (kind !== 'excluded')
-    return {
-      problem: `"${excerpt(column)}" ${DOUBTS[kind]}: read it`,
-      column: 'status',
-      remedies: [
-        { name: 'releaseRow', value: row, when: 'the row is right' },
-        { name: 'ignoreColumn', value: [column], when: 'the whole column is harmless' },
-      ],
-    }
+export function explain(doubt: Doubt, row: number): Omit<Problem, 'row'> {
+  const { kind, column } = doubt
+  if (kind === 'heading') return { kind: 'not approved', problem: describeMark(doubt) }
+  if (kind === 'mark') {
+    const remedies = [{ name: 'includeRows', value: nameLine(row), when: 'this person is to be paid' } as const]
+    return { kind: 'left out', problem: describeMark(doubt), ...(column !== '(hidden)' && { remedies }) }
+  }
+  if (kind === 'excluded') return { kind: 'not approved', ...explainExclusion(doubt) }
+  // Whether somebody has died is decided for each row.
+  const ofColumn =
+    kind === 'departure'
+      ? []
+      : [{ name: 'ignoreColumn', value: [column], when: 'the whole column is harmless' } as const]
+  return {
+    kind: 'not approved',
+    problem: `"${excerpt(column)}" ${DOUBTS[kind]}: read it`,
+    column: 'status',
+    remedies: [{ name: 'releaseRow', value: row, when: 'the row is right' }, ...ofColumn],
+  }
+}
+
+function explainExclusion({ column, text, program, isRemark }: Doubt): Omit<Problem, 'row' | 'kind'> {
   if (saysStop(text))
     return { problem: `${column} says not to pay: if that is wrong, change it and import the new list` }
   const hold = (problem: string): Pick<Problem, 'problem' | 'remedies'> =>

@@ -1,15 +1,14 @@
 /** The unread columns of a list that could hold its amounts, its numbers or a choice among its rows. */
-import { headerWith, labelOf } from '@nexus/kit/tables/header-words'
-import { describeRivals, findRivals, type Rival, type RoleColumn } from '@nexus/kit/tables/rival-columns'
+
+import { findCurrencies } from '@nexus/kit/tables/currencies'
+import { headerWith } from '@nexus/kit/tables/header-words'
+import type { Rival, RoleColumn } from '@nexus/kit/tables/rival-columns'
 import { isAboutRelative } from '@nexus/kit/tables/status-words'
-import { recordsBelow } from '@nexus/kit/tables/table'
-import { findCurrencies } from '../../formats/currency-signs.ts'
 import { isBank, paysCash, paysPhones, type Template } from '../../formats/template.ts'
 import { isAboutOtherPerson } from './columns.ts'
 import type { Header } from './header.ts'
 import { findOtherPhones, isForPayment } from './other-phones.ts'
-import { listTable } from './records.ts'
-import { openStatusCheck } from './review.ts'
+import { listRecords } from './records.ts'
 
 const namesSecondNumber = headerWith('contact, other, second, secondary, backup, emergency, alt, old, previous, id')
 const namesAccount = headerWith('account, iban, compte, cuenta, conta, akaunti, الحساب')
@@ -36,8 +35,8 @@ function findNumbers(text: string, header: Header, template: Template): Rival[] 
   const found = new Set<number>()
   const read = (cell = '') => cell.replace(/\W/g, '')
   if (open.length > 1 || open[0] !== readPlace)
-    recordsBelow(
-      listTable(text),
+    listRecords(
+      text,
       header,
     )(fields => {
       for (const place of open)
@@ -46,27 +45,19 @@ function findNumbers(text: string, header: Header, template: Template): Rival[] 
   return [...found].map(place => ({ place, role: 'account', readPlace }))
 }
 
-/** @returns null if no column is doubtful */
-export function findDoubtfulColumns(text: string, header: Header, template: Template, isAmountGuessed = false) {
-  const { names, places, mapping, harmless } = header
-  const eachRecord = recordsBelow(listTable(text), header)
+/** Returns the roles in which an unread column can be a rival, the rivals that only payments have, and the columns that need no look. */
+export function listRivalRules(text: string, header: Header, template: Template, isAmountGuessed = false) {
+  const { names, places, mapping } = header
   const [amountPlace] = places.amount
   const roles: RoleColumn[] = []
-  if (amountPlace !== undefined && (mapping.amount === undefined || isAmountGuessed))
-    roles.push({ role: 'amount', place: amountPlace })
+  if (amountPlace !== undefined)
+    roles.push({ role: mapping.amount === undefined || isAmountGuessed ? 'amount' : 'deduction', place: amountPlace })
   if ((mapping.status ?? mapping.eligible ?? mapping.excluded) === undefined) roles.push({ role: 'mark', place: -1 })
   // `Amount (USD)` beside `Amount (KES)` is for the donor.
   const isForeign = (place: number) => {
     const { codes } = findCurrencies(names[place] ?? '')
     return codes.length > 0 && !codes.includes(template.currency)
   }
-  const named = [...harmless.named, ...harmless.kept]
-  const read = [...Object.values(places).flat(), ...openStatusCheck(header, eachRecord).places]
-  const numbers = findNumbers(text, header, template).filter(
-    ({ place }) => !named.includes(place) && !places.nationalId.includes(place),
-  )
-  const settled = [...read, ...named, ...numbers.map(({ place }) => place), ...names.keys().filter(isForeign)]
-  const rivals = [...numbers, ...findRivals(names, eachRecord, roles, settled)]
-  if (rivals.length === 0) return null
-  return { message: describeRivals(names, rivals), columns: rivals.map(({ place }) => labelOf(names, place)) }
+  const rivals = findNumbers(text, header, template).filter(({ place }) => !places.nationalId.includes(place))
+  return { roles, rivals, settled: [...Object.values(places).flat(), ...names.keys().filter(isForeign)] }
 }

@@ -1,14 +1,17 @@
 import { excerpt } from '@nexus/kit/refusal'
 import type { Remedy } from '@nexus/kit/remedies'
-import { recordsBelow } from '@nexus/kit/tables/table'
+import { proposing } from '@nexus/kit/tables/ask-once'
+import { labelOf } from '@nexus/kit/tables/header-words'
+import type { OpenReading } from '@nexus/kit/tables/reading'
+import { describeRivals } from '@nexus/kit/tables/rival-columns'
 import { wordSet } from '@nexus/kit/tables/words'
 import { latinDigits } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 import { type Column, columnsOf, resembles, toListField, usualHeader, wordOf } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
+import { proposeFields } from './propose.ts'
 import { type FieldChoice, Question } from './question.ts'
-import { listTable, readListRecords } from './records.ts'
-import { findDoubtfulColumns } from './rivals.ts'
+import { listRecords, readListRecords } from './records.ts'
 
 const MAX_SAMPLES = 3
 const MAX_SUGGESTED = 5
@@ -58,14 +61,40 @@ interface Doubt {
 }
 
 /** Makes sure that each column has one place. @throws Question about `columns` */
-export function requireSettled(
-  text: string,
-  header: Header,
-  template: Template,
-  { amount, isAmountGuessed }: { amount?: string | undefined; isAmountGuessed?: boolean | undefined },
-): void {
-  const doubt = findDoubt(text, header, template, amount) ?? findRivalDoubt(text, header, template, isAmountGuessed)
-  if (!doubt) return
+export function requireSettled(text: string, header: Header, template: Template, amount: string | undefined): void {
+  const doubt = findDoubt(text, header, template, amount)
+  if (doubt)
+    throw proposing(toQuestion(text, header, template, doubt), () =>
+      proposeFields(text, header, template, doubt.columns),
+    )
+}
+
+/** Makes sure that no unread column could change what the list means. @throws Question about `columns` */
+export function requireNoRivals(text: string, header: Header, template: Template, reading: OpenReading): void {
+  const { rivals } = reading
+  if (rivals.length === 0) return
+  const doubtful = rivals.map(({ place }) => labelOf(header.names, place))
+  const isChoice = rivals.some(({ role }) => role === 'amount' || role === 'account')
+  const remedies: Remedy[] = [
+    ...(isChoice ? [{ name: 'chooseColumns', value: true } as const] : []),
+    {
+      name: 'ignoreColumn',
+      value: doubtful,
+      when: doubtful.length > 1 ? 'these columns are harmless' : 'the column is harmless',
+    },
+  ]
+  const message = describeRivals(header.names, rivals)
+  const question = toQuestion(text, header, template, {
+    code: 'doubtful-column',
+    columns: [],
+    doubtful,
+    message,
+    remedies,
+  })
+  throw proposing(question, reading.proposeForRivals)
+}
+
+function toQuestion(text: string, header: Header, template: Template, doubt: Doubt): Question {
   const { names, places } = header
   const fields = usedColumns(template).map((column): FieldChoice => {
     const found = places[column].map(place => names[place] ?? '')
@@ -81,7 +110,7 @@ export function requireSettled(
     }
   })
   const { code, message, advice, remedies, doubtful } = doubt
-  throw new Question(
+  return new Question(
     { about: 'columns', code, message, headers: sampleColumns(text, header), fields, doubtful },
     remedies,
     advice,
@@ -158,16 +187,6 @@ function findDoubt(text: string, header: Header, template: Template, amount: str
   )
 }
 
-function findRivalDoubt(text: string, header: Header, template: Template, isAmountGuessed?: boolean): Doubt | null {
-  const found = findDoubtfulColumns(text, header, template, isAmountGuessed)
-  if (!found) return null
-  const remedies: Remedy[] = [
-    { name: 'chooseColumns', value: true },
-    { name: 'ignoreColumn', value: found.columns, isAlternative: true },
-  ]
-  return { code: 'doubtful-column', columns: [], doubtful: found.columns, message: found.message, remedies }
-}
-
 const namesRowNumber = wordSet(
   ', no, n, nr, nro, num, number, numéro, s/n, sn, s/no, sno, sl no, sr no, serial, serial no, row, line, na, رقم, م, ተ.ቁ',
 )
@@ -177,8 +196,8 @@ function isRowNumber(text: string, header: Header): boolean {
   const [place = -1] = header.places.person
   if (!namesRowNumber((header.names[place] ?? '').replace('°', ''))) return false
   let [count, isRunning] = [0, true]
-  recordsBelow(
-    listTable(text),
+  listRecords(
+    text,
     header,
   )(fields => {
     const number = Number.parseInt(latinDigits(fields[place] ?? ''), 10)
@@ -205,5 +224,7 @@ function sampleColumns(text: string, header: Header): { name: string; samples: s
       if (sample !== '' && !samples.includes(sample)) samples.push(sample)
     }
   })
-  return columns.filter(({ name }) => name !== '')
+  return columns.flatMap(({ name, samples }, place) =>
+    name === '' && samples.length === 0 ? [] : { name: name || labelOf(header.names, place), samples },
+  )
 }

@@ -1,3 +1,4 @@
+import { findProposal, proposing } from '@nexus/kit/tables/ask-once'
 import { type ChosenSheet, chooseSheet, type SheetOptions } from '@nexus/kit/tables/sheets'
 import { isUndecodable, USUAL_ENCODINGS } from '@nexus/kit/tables/text'
 import { readCurrency } from '../../formats/currency-signs.ts'
@@ -22,6 +23,12 @@ export function readSheet(bytes: Uint8Array, template: Template, choices: SheetC
   } catch (cause) {
     if (!isUndecodable(cause)) throw cause
     const { code, message, remedies, details } = cause
-    throw new Question({ about: 'encoding', code, message, choices: [...USUAL_ENCODINGS] }, remedies, '', details)
+    const question = new Question(
+      { about: 'encoding', code, message, choices: [...USUAL_ENCODINGS] },
+      remedies,
+      '',
+      details,
+    )
+    throw proposing(question, () => findProposal(cause))
   }
 }

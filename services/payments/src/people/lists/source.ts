@@ -15,6 +15,8 @@ export interface ListSource {
   otherPhones: string[]
   /** The columns that an officer has called harmless. */
   harmless?: string[]
+  /** The header of each field, and the reading's lines and sums as sentences. */
+  reading?: string[]
 }
 
 export function keepSource(store: Store, number: number, source: ListSource): void {

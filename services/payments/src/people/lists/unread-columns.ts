@@ -1,4 +1,5 @@
 import { excerpt } from '@nexus/kit/refusal'
+import { findLabels } from '@nexus/kit/tables/header-words'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Template } from '../../formats/template.ts'
 import { type Header, NAME_PARTS } from './header.ts'
@@ -23,7 +24,7 @@ export function warnOfUnread(
   const known = new Set([
     ...used,
     ...reviewed,
-    ...header.harmless.named,
+    ...findLabels(names, header.answers.ignoreColumn ?? []),
     ...names.keys().filter(place => METADATA.test(names[place] ?? '')),
   ])
   const unread = new Set<number>()

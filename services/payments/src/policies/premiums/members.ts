@@ -2,7 +2,8 @@
 
 import { readPhone } from '@nexus/kit/destination'
 import { refusal } from '@nexus/kit/refusal'
-import { findCurrencies } from '../../formats/currency-signs.ts'
+import { askOnce } from '@nexus/kit/tables/ask-once'
+import { findCurrencies } from '@nexus/kit/tables/currencies'
 import { personKey, phoneId } from '../../formats/same-person.ts'
 import { isBank, type TableTemplate, type Template } from '../../formats/template.ts'
 import { COLUMNS, type Column, headerKey, readFallbackHeader, toListField } from '../../people/lists/columns.ts'
@@ -64,7 +65,10 @@ export const membersTemplate = (country: string, currency: string): TableTemplat
 })
 
 /** As `readPayees`. In a list without IDs, each number is one member. @throws Refusal */
-export function readMembers(
+export const readMembers = (folder: string, bytes: Uint8Array, template: Template, choices: ListChoices) =>
+  askOnce(choices, one => readMemberTable(folder, bytes, template, one), true)
+
+function readMemberTable(
   folder: string,
   bytes: Uint8Array,
   template: Template,
@@ -85,7 +89,7 @@ export function readMembers(
     // Kept, the sum insured would count as the amount of a payment too.
     const inferred = COLUMNS.filter(column => guessed[column])
     if (inferred.length > 0) {
-      const list = readMembers(folder, bytes, template, {
+      const list = readMemberTable(folder, bytes, template, {
         ...choices,
         columns: { ...choices.columns, ...guessed },
         isAmountGuessed: true,
@@ -123,21 +127,24 @@ export function readMembers(
 }
 
 /** A list that only says where people are paid, such as that of a sale with a corrected number. It needs IDs, but no amounts. @throws Refusal */
-export function readContacts(
+export const readContacts = (folder: string, bytes: Uint8Array, template: Template, choices: ListChoices) =>
+  askOnce(choices, one => readContactTable(folder, bytes, template, one), true)
+
+function readContactTable(
   folder: string,
   bytes: Uint8Array,
   template: Template,
   choices: ListChoices,
 ): ReturnType<typeof readPayees> {
   try {
-    const list = readMembers(folder, bytes, template, choices)
+    const list = readMemberTable(folder, bytes, template, choices)
     if (list.hasNoIds) throw noColumn('person', NEEDS_IDS)
     return list
   } catch (error) {
     if (!(error instanceof Question) || error.question.about !== 'columns' || choices.amount !== undefined) throw error
     if (!error.question.fields.some(({ column, candidates }) => column === 'amount' && candidates.length === 0))
       throw error
-    return readContacts(folder, bytes, template, { ...choices, amount: '1' }) // the vault keeps no amount
+    return readContactTable(folder, bytes, template, { ...choices, amount: '1' }) // the vault keeps no amount
   }
 }
 

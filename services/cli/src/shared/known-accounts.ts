@@ -1,0 +1,40 @@
+/** Asks the chain about the addresses of a table that have no checksum. One that was ever used is no typing error. */
+import type { KnownAccounts } from '@nexus/kit/tables/account'
+import { type Address, erc20Abi, type PublicClient } from 'viem'
+import { withChainErrors } from './network.ts'
+
+type Client = Pick<PublicClient, 'getTransactionCount' | 'getBalance' | 'getCode' | 'readContract'>
+
+async function isInUse(client: Client, tokens: readonly { address: Address }[], address: Address): Promise<boolean> {
+  if ((await client.getTransactionCount({ address })) > 0 || (await client.getBalance({ address })) > 0n) return true
+  for (const token of tokens)
+    if (await client.readContract({ ...token, abi: erc20Abi, functionName: 'balanceOf', args: [address] })) return true
+  return (await client.getCode({ address })) !== undefined
+}
+
+/** Reads a table, and once more if some of its addresses lacked a checksum. */
+export async function readWithKnownAccounts<List>(
+  client: Client,
+  tokens: readonly { address: Address }[],
+  read: (known: KnownAccounts) => List,
+): Promise<List> {
+  const asked = new Set<Address>()
+  try {
+    return read({ isKnown: account => void asked.add(account) })
+  } catch (error) {
+    if (asked.size === 0) throw error
+  }
+  const known = new Set<Address>()
+  await withChainErrors(async () => {
+    for (const account of asked)
+      if (
+        await isInUse(
+          client,
+          tokens.map(({ address }) => ({ address })),
+          account,
+        )
+      )
+        known.add(account)
+  })
+  return read({ isKnown: account => known.has(account) })
+}
