@@ -241,6 +241,23 @@ describe("a clerk's ordinary mistakes", () => {
     expect((await world.nexus(attester, ...words)).json().effects.removed).to.deep.equal([wallet(1)])
   })
 
+  it('are not attested again by a list after a revocation by ID, whatever else the account has', async () => {
+    const { gate } = (
+      await world.act(attester, 'round', 'gate', '--attester', attester.address, '--threshold', '1')
+    ).json()
+    const wallet = (n: number) => toHex(10n ** 42n + BigInt(n), { size: 20 })
+    const attest = (...words: string[]) => world.act(attester, 'round', 'attest', gate, '--no-index', ...words)
+    const rows = [21, 22, 23].map(n => `${n},${wallet(n)}`)
+    await attest(wallet(22), '--person', '99') // her number was mistyped at first
+    const { attested } = (await attest('--list', write('by-id.csv', ['person,account', ...rows].join('\n')))).json()
+    for (const { attestation } of attested.slice(0, 2)) await world.act(attester, 'round', 'revoke', gate, attestation)
+    const longer = write('by-id.csv', ['person,account', ...rows, `24,${wallet(24)}`].join('\n'))
+    const again = (await attest('--list', longer)).json()
+    expect(again.effects.removed).to.deep.equal([21, 22].map(wallet))
+    const isAttested = again.attested.map((one: { attestation: string | null }) => one.attestation !== null)
+    expect(isAttested).to.deep.equal([false, false, true, true])
+  })
+
   it('keep the wallet that replaced a lost one, when an old list is sent again', async () => {
     const { gate } = (
       await world.act(reviewer, 'round', 'gate', '--attester', reviewer.address, '--threshold', '1')

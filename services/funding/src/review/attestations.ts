@@ -28,7 +28,7 @@ export interface Replacement {
 
 export interface AttestationPlan {
   calls: ActionCall[]
-  /** The accounts of a list that it leaves out, because all their attestations are revoked. */
+  /** The accounts of a list that it leaves out, because all their attestations as the listed person are revoked. */
   leftOut: Address[]
   /** By account, in lower case. */
   existing: Map<Address, Hex>
@@ -61,9 +61,10 @@ export async function planAttestations(
   if (!secret) throw new Error('this account cannot sign messages')
   const toData = (rows: readonly Resident[]) =>
     new Map(rows.map(({ account, person }) => [account, attestedData(pseudonymOf(secret, person), score)]))
-  const leftOut = await findRevokedResidents(network, gate, isList ? residents.map(({ account }) => account) : [])
+  const listed = toData(residents)
+  const leftOut = isList ? await findRevokedResidents(network, gate, [...listed.keys()], listed) : []
   const revoked = new Set(leftOut)
-  const wanted = toData(residents.filter(({ account }) => !revoked.has(account)))
+  const wanted = new Map([...listed].filter(([account]) => !revoked.has(account)))
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const valid = await withChainErrors(() =>
     readValidAttestations({ client, fromBlock }, gate, one => isList || wanted.has(one)),

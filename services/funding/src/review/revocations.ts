@@ -6,7 +6,7 @@ import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { say } from '../actions/messages.ts'
 import { hasBatchFunction, revokeCall } from '../chain/attester.ts'
-import type { Gate } from '../chain/gate.ts'
+import { type Gate, isSamePerson } from '../chain/gate.ts'
 import { inChunks, readEach } from '../chunks.ts'
 import { asDifference, CALLS_PER_TRANSACTION } from './batches.ts'
 
@@ -14,6 +14,8 @@ import { asDifference, CALLS_PER_TRANSACTION } from './batches.ts'
 export interface Attestation {
   uid: Hex
   account: Address
+  /** It has the person's pseudonym, and her score. */
+  data: Hex
   attestedAt: number
   /** 0 if it is not revoked. */
   revokedAt: number
@@ -35,6 +37,7 @@ async function readAttestation({ client }: Readable, { attestations: address }: 
   return {
     uid,
     account: said.recipient,
+    data: said.data,
     attestedAt: Number(said.time),
     revokedAt: Number(said.revocationTime),
     isRevocable: said.revocable,
@@ -55,11 +58,19 @@ export const readAttestationsOf = (
     return readEach([...new Set([...known, ...made])], uid => readAttestation(network, gate, uid))
   })
 
-/** Finds the accounts of a list of residents whose attestations are all revoked. The accounts keep their spelling. */
+const areAllRevoked = (attestations: readonly Attestation[]): boolean =>
+  attestations.length > 0 && attestations.every(({ revokedAt }) => revokedAt > 0)
+
+/**
+ * Finds the accounts of a list of residents whose attestations are all revoked. The accounts keep their spelling.
+ * @param wanted what the list would attest of each account. A revocation by ID can leave the account an attestation as another person,
+ * so an account is also found if all its attestations as the wanted person are revoked
+ */
 export async function findRevokedResidents(
   network: Readable,
   gate: Gate,
   accounts: readonly Address[],
+  wanted?: ReadonlyMap<Address, Hex>,
 ): Promise<Address[]> {
   if (accounts.length === 0) return []
   const events = await withChainErrors(() =>
@@ -79,7 +90,10 @@ export async function findRevokedResidents(
   const attestations = Map.groupBy(await readAttestationsOf(network, gate, revoked, uids), one =>
     one.account.toLowerCase(),
   )
-  return revoked.filter(account => attestations.get(account.toLowerCase())?.every(({ revokedAt }) => revokedAt > 0))
+  return revoked.filter(account => {
+    const own = attestations.get(account.toLowerCase()) ?? []
+    return areAllRevoked(own) || areAllRevoked(own.filter(({ data }) => isSamePerson(data, wanted?.get(account))))
+  })
 }
 
 /** The attestations that a removal of their account must still revoke. */
