@@ -92,6 +92,12 @@ export const countRepeated = (payments: readonly string[], others: readonly stri
 export const listRepeatedPayees = (calls: readonly EncodedCall[], others: readonly string[]): Address[] =>
   listPayees(calls.filter(call => countRepeated(namePayments([call]), others) > 0))
 
+/** Returns the rows of a table that repeat other payments, counted from 0. Calls that are no table of payees have none. */
+export const listRepeatedRows = (calls: readonly EncodedCall[], others: readonly string[]): number[] =>
+  listPayees(calls).length === calls.length
+    ? calls.flatMap((call, row) => (countRepeated(namePayments([call]), others) > 0 ? row : []))
+    : []
+
 /** Whether one of two lists has all payments of the other. */
 export const repeatsWhole = (a: readonly string[], b: readonly string[]): boolean =>
   a.length > 0 && b.length > 0 && (countRepeated(a, b) === a.length || countRepeated(b, a) === b.length)

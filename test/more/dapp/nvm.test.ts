@@ -394,6 +394,20 @@ describe('the seats of the NVM', function () {
     await write('Why do you propose this?', 'Wages')
     await press('See what it does')
     await says('The same payment is open already, or was proposed in the last 21 days.')
+
+    // Only one bonus equals its payee's wage.
+    const bonuses = payees.map((address, n) => `${address},${n === 3 ? '103.50' : '10'}`)
+    const bonus = Buffer.from(['Wallet,Amount', ...bonuses].join('\n'))
+    await view.getByLabel('Table of payees').setInputFiles({ name: 'bonus.csv', mimeType: 'text/csv', buffer: bonus })
+    await says(/Payments: 30\. In all: 393\.50\snxUSD/)
+    await press('See what it does')
+    await says(/1 of 30 rows repeats\. Above, choose/)
+    const row = view.getByRole('group', { name: new RegExp(`103\\.50.*${payees[3]}`) })
+    await row.getByLabel('Leave it out').check()
+    await says(/Payments: 29\. In all: 290\snxUSD/)
+    await row.getByLabel('Pay it again').check()
+    await press('See what it does')
+    await says(/It pays 393\.50\snxUSD in all/)
     await toGovernance()
   })
 

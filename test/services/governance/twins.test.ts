@@ -4,7 +4,7 @@ import path from 'node:path'
 import { rememberLastBlock, requireCaughtUp } from '@nexus/actions/caught-up'
 import { hasAgainLine, isHeldBy, namePayments } from '@nexus/actions/twins'
 import { encodeRationale } from '@nexus/governance/nvm/rationale'
-import { checkPayments } from '@nexus/governance/treasury/twins'
+import { checkPayments, findRepeatedRows } from '@nexus/governance/treasury/twins'
 import { DAY } from '@nexus/kit/time'
 import { openJournalStore } from '@nexus/runtime/transactions/journal-store'
 import { expect } from 'chai'
@@ -87,6 +87,23 @@ describe('twins of a payment', () => {
       )
     expect(await check(flood)).to.equal(false)
     expect(await check([vote(0, true), ...flood])).to.equal('repeated-payment')
+  })
+
+  it('are counted by row if only some rows of a table repeat, whichever votes they repeat', async () => {
+    const table = Array.from({ length: 30 }, (_, n) => spend(toHex(0x2000 + n, { size: 20 }), 5n))
+    const chain = { manifest: { assets: {} }, client: { getBlock: async () => ({ timestamp: 100n }) } }
+    function refuse(...open) {
+      const votes = open.map((calls, n) => ({ id: `${n}`, calls, isExecuted: false, readIsOpen: async () => true }))
+      const treasury = { network: chain, readVotes: async () => votes }
+      return checkPayments({ chain, account: zeroAddress }, treasury, table, false).catch(error => error)
+    }
+    const one = await refuse([spend(ana, 5n), table[7]])
+    expect(one.message).to.match(/^1 of 30 rows repeats\. .* Their payees are 0x0+2007\./)
+    expect(findRepeatedRows(one)).to.deep.equal([7])
+    const two = await refuse([table[9]], [table[7]])
+    expect(two.message).to.match(/^2 of 30 rows repeat\. /)
+    expect(findRepeatedRows(two)).to.deep.equal([7, 9])
+    expect(findRepeatedRows(await refuse(table))).to.deep.equal([])
   })
 
   it('are not looked for on an endpoint that lacks the block of this machine’s last transaction', async () => {

@@ -8,6 +8,7 @@ import { Field, type Typed } from '../../ui/form.tsx'
 import { OpenFile } from '../../ui/open-file.tsx'
 import { Impossible } from '../../wallet/sending.tsx'
 import { AgainField, isAgain } from '../treasury/again-field.tsx'
+import type { Repeats } from '../treasury/repeated-rows.tsx'
 import { draftDecision } from './draft.ts'
 import { DraftForm } from './draft-form.tsx'
 import { Review } from './review.tsx'
@@ -19,13 +20,14 @@ interface DecisionFormProps {
   instead?: ReactNode
   /** Asks for a human-rights assessment. */
   hasAssessment?: true
+  repeats?: Repeats
   children: ReactNode
 }
 
 const PAYING: readonly DecisionAction['kind'][] = ['pay', 'payTable', 'calls']
 
 /** The form of one action of the NVM. */
-export function DecisionForm({ kind, action, instead, hasAssessment, children }: DecisionFormProps) {
+export function DecisionForm({ kind, action, instead, hasAssessment, repeats, children }: DecisionFormProps) {
   const { say } = useProposeWords()
   const suite = useSuite()
   const [hash, setHash] = useState<Hex>()
@@ -42,7 +44,13 @@ export function DecisionForm({ kind, action, instead, hasAssessment, children }:
       hrefOf={id => `#/decision/${id}`}
       instead={instead}
       read={async typed =>
-        draftDecision(suite, await action(typed), typed('reason'), assessmentIn(typed('assessment')), isAgain(typed))
+        draftDecision(
+          suite,
+          await action(typed),
+          typed('reason'),
+          assessmentIn(typed('assessment')),
+          isAgain(typed) || repeats?.isAgain,
+        ).catch(repeats?.refused)
       }
       review={(draft, edit) => <Review draft={draft} edit={edit} />}
     >

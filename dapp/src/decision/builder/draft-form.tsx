@@ -72,6 +72,9 @@ export function DraftForm<Draft>({
     window.scrollTo(0, 0)
   }, [draft])
 
+  // A form that words a refusal itself keeps it as the cause.
+  const refused = error instanceof Impossible ? error.cause : error
+
   return (
     <div ref={top} className="decision builder">
       <ol className="builder-steps">
@@ -120,9 +123,9 @@ export function DraftForm<Draft>({
         {error !== null && (
           <div role="alert" className="warning">
             <p>{refusalText(words, error)}</p>
-            {hrefOf && error instanceof NexusError && error.code === 'repeated-payment' && (
+            {hrefOf && refused instanceof NexusError && refused.code === 'repeated-payment' && (
               <p>
-                <a href={hrefOf(`${error.details['repeats']}`)}>{say('refused.see-earlier')}</a>
+                <a href={hrefOf(`${refused.details['repeats']}`)}>{say('refused.see-earlier')}</a>
               </p>
             )}
             {!(error instanceof Impossible) && (

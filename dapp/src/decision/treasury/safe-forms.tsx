@@ -35,7 +35,12 @@ export function PayTableForm() {
   )
   const table = usePayeeTable(tokens ?? [], () => readSafeTables(suite))
   return (
-    <DecisionForm kind="payTable" instead={!tokens && pending} action={() => ({ kind: 'payTable', ...table.read() })}>
+    <DecisionForm
+      kind="payTable"
+      repeats={table.repeats}
+      instead={!tokens && pending}
+      action={() => ({ kind: 'payTable', ...table.read() })}
+    >
       <PaymentRules />
       {table.fields}
     </DecisionForm>

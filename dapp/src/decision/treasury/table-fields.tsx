@@ -9,6 +9,7 @@ import { useListFile } from '../../ui/list-file.tsx'
 import { messageOf } from '../../ui/message.ts'
 import { Impossible } from '../../wallet/sending.tsx'
 import * as formats from '../../words/formats.ts'
+import { useRepeatedRows } from './repeated-rows.tsx'
 import { useTreasuryWords } from './words.ts'
 
 const NO_TABLE: { payments: readonly Payment[]; warnings: readonly string[] } = { payments: [], warnings: [] }
@@ -20,7 +21,8 @@ export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promi
     setTable(NO_TABLE) // a bad file must not leave the last table in place
     return readPayeeTable(bytes, { ...options, tokens })
   })
-  const { payments, warnings } = file.list ?? earlier
+  const { payments: all, warnings } = file.list ?? earlier
+  const { payments, choices, repeats } = useRepeatedRows(all, tokens)
   async function takeLast(): Promise<void> {
     file.close()
     try {
@@ -41,6 +43,7 @@ export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promi
       if (payments.length === 0) throw new Impossible(say('no-table'))
       return { payments }
     },
+    repeats,
     fields: (
       <>
         <p>{say('table-hint')}</p>
@@ -58,6 +61,7 @@ export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promi
             <bdi>{warning}</bdi>
           </p>
         ))}
+        {choices}
       </>
     ),
   }

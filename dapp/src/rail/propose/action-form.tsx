@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
 import { DraftForm } from '../../decision/builder/draft-form.tsx'
 import { AgainField, isAgain } from '../../decision/treasury/again-field.tsx'
+import type { Repeats } from '../../decision/treasury/repeated-rows.tsx'
 import type { Typed } from '../../ui/form.tsx'
 import { useRailWords } from '../words.ts'
 import { Confirmation } from './confirmation.tsx'
@@ -20,6 +21,7 @@ interface ActionFormProps extends FormProps {
   action(typed: Typed): DraftAction | Promise<DraftAction>
   instead?: ReactNode
   remedy?: ReactNode
+  repeats?: Repeats
   children: ReactNode
 }
 
@@ -43,7 +45,7 @@ export const chooseAbout = ({ governance }: Manifest, kind: FormProps['kind']) =
     : (`about.${kind}` as const)
 
 /** The form of one action of a rail. */
-export function ActionForm({ rail, kind, action, instead, remedy, children }: ActionFormProps) {
+export function ActionForm({ rail, kind, action, instead, remedy, repeats, children }: ActionFormProps) {
   const { say } = useProposeWords()
   const titles = useRailWords()
   const suite = useSuite()
@@ -53,7 +55,11 @@ export function ActionForm({ rail, kind, action, instead, remedy, children }: Ac
       about={say(chooseAbout(suite.manifest, kind))}
       listHref={`#/proposal/${rail.id}/new`}
       hrefOf={id => `#/proposal/${rail.id}/${id}`}
-      read={async typed => readDraft(suite, rail, await action(typed), typed('reason'), isAgain(typed))}
+      read={async typed =>
+        readDraft(suite, rail, await action(typed), typed('reason'), isAgain(typed) || repeats?.isAgain).catch(
+          repeats?.refused,
+        )
+      }
       review={(draft, edit) => <Confirmation rail={rail} draft={draft} edit={edit} />}
       instead={instead}
       remedy={remedy}

@@ -20,7 +20,12 @@ export function SpendTableForm(props: FormProps) {
     asset ? readRailTables(suite, rail, asset.address) : [],
   )
   return (
-    <ActionForm {...props} instead={missing} action={() => ({ kind: 'spendTable', ...table.read() })}>
+    <ActionForm
+      {...props}
+      instead={missing}
+      repeats={table.repeats}
+      action={() => ({ kind: 'spendTable', ...table.read() })}
+    >
       {table.fields}
     </ActionForm>
   )

@@ -48,6 +48,8 @@ export const say = defineMessages('nvm', {
   repeatsOpen: 'Payments that are also in {earlier}, which is still open: {count}. If both pass, they are made twice.',
   repeatsPaid: 'Payments that {earlier} has made already: {count}. This would make them again.',
   repeatsTo: '{repeats} Their payees are {payees}.',
+  repeatsRow: '1 of {total} rows repeats. {repeats}',
+  repeatsRows: '{count} of {total} rows repeat. {repeats}',
   paysItself: '{account} is the treasury that pays. Give the payee’s own account.',
   badDiscussion: 'The link to the discussion must begin with https:// and have no spaces.',
   openCall: 'Propose decision {decision} for seat {seat}: {act}.',

@@ -8,10 +8,12 @@ import {
   isHeldBy,
   listPayees,
   listRepeatedPayees,
+  listRepeatedRows,
   namePayments,
 } from '@nexus/actions/twins'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
-import { refusal } from '@nexus/kit/refusal'
+import type { Message } from '@nexus/kit/message'
+import { Refusal, refusal } from '@nexus/kit/refusal'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, isAddressEqual, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
@@ -108,12 +110,27 @@ function requireNoTokenPayee({ manifest }: GovernedNetwork, calls: readonly Call
 type Twin = Awaited<ReturnType<typeof findTwins>>[number]
 
 /** It names the payees, so that a proposer can take their rows out of a table, and need not pay them again to pay the rest. */
-function refuseTwin({ id, count, isExecuted, payments }: Twin, calls: readonly Call[]): RiskRefusal {
+function describeTwin({ id, count, isExecuted, payments }: Twin, calls: readonly Call[]): Message {
   const repeats = say(isExecuted ? 'repeatsPaid' : 'repeatsOpen', { earlier: id, count })
   const payees = listRepeatedPayees(calls, payments)
   const named = payees.length > MAX_NAMED ? [...payees.slice(0, MAX_NAMED), '…'] : payees
-  const reason = payees.length > 0 ? say('repeatsTo', { repeats, payees: named.join(', ') }) : repeats
-  return new RiskRefusal('again', 'repeated-payment', reason, { repeats: id, count, payees })
+  return payees.length > 0 ? say('repeatsTo', { repeats, payees: named.join(', ') }) : repeats
+}
+
+/** @param rows those of a table that repeat a payment of any twin. If only some do, the refusal counts and lists them */
+function refuseTwin(twin: Twin, calls: readonly Call[], rows: readonly number[] = []): RiskRefusal {
+  const repeats = describeTwin(twin, calls)
+  const details = { repeats: twin.id, count: twin.count, payees: listRepeatedPayees(calls, twin.payments) }
+  const [count, total] = [rows.length, calls.length]
+  if (count === 0 || count === total) return new RiskRefusal('again', 'repeated-payment', repeats, details)
+  const reason = count === 1 ? say('repeatsRow', { total, repeats }) : say('repeatsRows', { count, total, repeats })
+  return new RiskRefusal('again', 'repeated-payment', reason, { ...details, rows })
+}
+
+/** Returns the rows for which a table was refused, counted from 0. It returns none if all rows repeat, or for any other error. */
+export function findRepeatedRows(error: unknown): readonly number[] {
+  const rows = error instanceof Refusal && error.code === 'repeated-payment' && error.details['rows']
+  return Array.isArray(rows) ? rows : []
 }
 
 export interface Proposer {
@@ -136,12 +153,15 @@ export async function checkPayments(
   if (namePayments(calls, treasury.timelock).length === 0) return false
   requireNoTokenPayee(chain, calls)
   if (account !== zeroAddress) await requireCaughtUp(chain, account)
+  const twins: Twin[] = []
   for (const twin of await findTwins(treasury, calls)) {
     if (!twin.isExecuted && (await twin.readIsByStranger?.(account))) continue
     if (again) return true
-    throw refuseTwin(twin, calls)
+    twins.push(twin)
   }
-  return false
+  if (!twins[0]) return false
+  const repeated = twins.flatMap(({ payments }) => payments)
+  throw refuseTwin(twins[0], calls, listRepeatedRows(calls, repeated))
 }
 
 /** Refuses by hand what the keeper holds. @throws Refusal `repeated-payment` */
