@@ -48,6 +48,7 @@ for (const button of document.querySelectorAll('button[data-requests]')) {
   }
 
   button.addEventListener('click', () => {
+    if (!button.form.reportValidity()) return
     button.disabled = true
     askWallet().catch(error => {
       status.textContent = error.message

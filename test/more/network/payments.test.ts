@@ -264,7 +264,7 @@ describe('payments in the network file', () => {
   const shared = `--template pawapay --approver ${manager}`
   const order = (from: string, out: string) => run(`fiat order ${shared} --provider ${from} --rate 130 --out ${out}`, 1)
   async function approve(file: string, bridge: Running, paid: number): Promise<void> {
-    await run(`fiat approve ${file} --yes`, 2)
+    await run(`fiat approve ${file} --rate 130 --yes`, 2)
     await awaitPaid(bridge, paid)
   }
   async function awaitPaid(bridge: Running, paid: number): Promise<void> {

@@ -56,7 +56,7 @@ export async function enrolHouseholds(network: Network, payments: Payments) {
       await eventually('both officers to be told', async () => (isTold('officer') && isTold('manager')) || undefined)
       const terms = `--approver ${manager} --provider ${provider} --template mobile-money --rate ${RATE}`
       await nexus(`fiat order ${terms} --out orders.json`, 'officer')
-      await nexus('fiat approve orders.json --yes', 'manager')
+      await nexus(`fiat approve orders.json --rate ${RATE} --yes`, 'manager')
     },
     /** The code that the programme gives a household. */
     async receiptCodeOf(id: string): Promise<string> {

@@ -278,8 +278,12 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     const changed = readFileSync(w.file('lost.json'), 'utf8').replace('"9000"', '"9001"')
     writeFileSync(w.file('changed.json'), changed)
     expect(await refused('nexus fiat approve changed.json --key-env MANAGER_KEY --yes')).to.equal('changed')
-    await run('nexus fiat approve lost.json --key-env MANAGER_KEY --yes')
-    expect(await run('nexus fiat approve lost.json --key-env MANAGER_KEY --yes')).to.contain('were sent already')
+    expect(await refused('nexus fiat approve lost.json --key-env MANAGER_KEY --yes')).to.equal('rate-needed')
+    expect(await refused('nexus fiat approve lost.json --rate 90 --key-env MANAGER_KEY --yes')).to.equal('other-rate')
+    await run('nexus fiat approve lost.json --rate 0.9 --key-env MANAGER_KEY --yes')
+    expect(await run('nexus fiat approve lost.json --rate 0.9 --key-env MANAGER_KEY --yes')).to.contain(
+      'were sent already',
+    )
     expect(await run('nexus fiat show')).to.contain('1 open')
     await w.clock.moveBy(8 * DAY)
     await eventually('the keeper to take it back', async () => (await alarmCodes()).includes('orders-due') || undefined)
@@ -297,7 +301,7 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     const again = (key: string) => `${order('', key, 'retry.json').replace('--approver ', due)} --retry`
     expect(await refused(again('PROVIDER_KEY'))).to.equal('other-orders')
     expect(await run(again('OFFICER_KEY'))).to.match(/^1 person, 90 EUR for 100 nxUSD\n/)
-    await run('nexus fiat approve retry.json --key-env MANAGER_KEY --yes')
+    await run('nexus fiat approve retry.json --rate 0.9 --key-env MANAGER_KEY --yes')
     await w.clock.moveBy(8 * DAY)
     await run('nexus fiat recover --key-env OFFICER_KEY --yes')
     expect(await run('nexus fiat show')).to.contain('1 returned')
@@ -307,7 +311,7 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     await services.pop()?.stop() // the bridge
     const order = `nexus fiat order --approver ${manager.address} --provider ${provider.address} --template our-bank.json`
     await run(`${order} --rate 0.9 --out silent.json --key-env OFFICER_KEY --retry`)
-    await run('nexus fiat approve silent.json --key-env MANAGER_KEY --yes')
+    await run('nexus fiat approve silent.json --rate 0.9 --key-env MANAGER_KEY --yes')
     const [taken] = JSON.parse(readFileSync(w.file('silent.json'), 'utf8')).orders
     const orders = { address: w.manifest.fiatOrders as Hex, abi: fiatOrdersAbi as Abi }
     await w.rpc.send(provider, { ...orders, functionName: 'markSent', args: [taken.order] })

@@ -96,7 +96,7 @@ describe('lists, commands and the desk', () => {
       await officer.post('/payouts', { rate: '130' })
       await w.useWallet(officer, 1, 'sign')
       async function approve() {
-        const { body } = await w.useWallet(approver, 1, 'approve')
+        const { body } = await w.useWallet(approver, 1, 'approve', { rate: '130' })
         await desk.background.run()
         return body
       }
@@ -262,7 +262,7 @@ describe('lists, commands and the desk', () => {
       ),
     )
     const approve = (count: number) =>
-      approver.post('/payouts/1/approve', { signatures: concat(signatures.slice(0, count)) })
+      approver.post('/payouts/1/approve', { rate: '130', signatures: concat(signatures.slice(0, count)) })
     expect((await approve(1)).body).to.contain('A Safe needs all its confirmations')
     expect((await approve(2)).body).to.contain('is approved')
     expect(desk.background.chainContact().problems).to.deep.equal([])

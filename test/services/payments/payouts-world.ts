@@ -69,11 +69,11 @@ export async function startPayouts(initialDate = new Date().toISOString()) {
   }
 
   /** Does what the page's script does. */
-  async function useWallet(browser: TestBrowser, number: number, step: 'sign' | 'approve' | 'open') {
+  async function useWallet(browser: TestBrowser, number: number, step: 'sign' | 'approve' | 'open', fields = {}) {
     const answers: unknown[] = []
     for (const request of (await browser.get(`/payouts/${number}/requests`)).json().requests)
       answers.push(await connection.provider.request(request))
-    const { body } = await browser.post(`/payouts/${number}/${step}`, { signatures: answers.join(' ') })
+    const { body } = await browser.post(`/payouts/${number}/${step}`, { ...fields, signatures: answers.join(' ') })
     return { body, answers }
   }
 

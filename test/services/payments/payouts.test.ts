@@ -246,6 +246,26 @@ describeLedgers('payouts on chain', newLedger => {
     expect(await orders()).to.deep.equal([])
   })
 
+  it('need the same rate from the approver, if nothing is there to compare it with', async () => {
+    const { store, officer, approver, prepare, own } = await start()
+    const asksRate = async (number: number) => (await approver.get(`/payouts/${number}`)).body.includes('name="rate"')
+    const approve = async (number: number, rate = '') => (await w.useWallet(approver, number, 'approve', { rate })).body
+    await prepare()
+    await w.useWallet(officer, 1, 'sign')
+    expect(await asksRate(1), 'beside a stated rate').to.equal(false)
+    store.run('DELETE FROM rates')
+    expect(await asksRate(1)).to.equal(true)
+    expect(await approve(1)).to.match(/how many KES one nxUSD buys: enter it under Rate/)
+    for (const rate of ['12950', '129.4']) expect(await approve(1, rate)).to.contain(`129.5 KES, but you gave ${rate}`)
+    expect(paymentsOf(store, 1).map(({ state }) => state)).to.deep.equal(Array(3).fill('imported'))
+
+    // Whole units round each amount down, and leave the rate as it is.
+    const deps = { store, vault: own.open(), network: w.network }
+    await preparePayouts(deps, { ...w.terms, wholeUnits: true }, { rate: '129.47', by: 'Olive', at: now() })
+    await w.useWallet(officer, 2, 'sign')
+    expect(await approve(2, '129,47')).to.contain('Import 2 is approved')
+  })
+
   it('owe a returned order again, and come back into a ledger that never had them', async () => {
     const { store, desk, prepare, approve, register, orders, own } = await start()
     await prepare()
@@ -385,10 +405,13 @@ describeLedgers('payouts on chain', newLedger => {
     }
     const { number } = await draftOrders(client, { ...at, ...terms, template: 'pawapay', asset: 'nxUSD', rate: '130' })
     expect((await reviewPayments({ ...at, number })).warnings.join()).to.contain('No rate')
+    await signOrders(client, { ...at, number, account: terms.initiator })
+    const approval = { ...at, number, account: terms.approver, by: 'Peter' }
+    expect(await approveOrders(client, approval).catch(String)).to.contain('pass it as `rate`, or state "1 USD')
+    expect(await approveOrders(client, { ...approval, rate: '13' }).catch(error => error.code)).to.equal('other-rate')
     await stateExchangeRate({ ...at, rate: '1 KES = 0.0077 USD', source: 'Central Bank' })
     expect(await reviewPayments({ ...at, number })).to.deep.include({ warnings: [], findings: [] })
-    await signOrders(client, { ...at, number, account: terms.initiator })
-    await approveOrders(client, { ...at, number, account: terms.approver, by: 'Peter' })
+    await approveOrders(client, approval)
     const before = (await knownOrders(w.network)).length
     expect((await sendOrders(client, at)).balances[0]).to.include({ inFlight: 53n * 13_000n })
     expect(await knownOrders(w.network)).to.have.length(before + 53)

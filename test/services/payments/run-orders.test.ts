@@ -361,7 +361,7 @@ describe('the officers of a payout run', () => {
         rate: '100',
       })
       await signOrders(client, { ...at, number, account: terms.initiator })
-      await approveOrders(client, { ...at, ...confirming, number, account: terms.approver, by: 'Peter' })
+      await approveOrders(client, { ...at, ...confirming, number, rate: '100', account: terms.approver, by: 'Peter' })
       expect((await sendOrders(client, at)).problems).to.deep.equal([])
       expect((await w.lastRun()).lines.map(({ amount }) => amount)).to.have.members([20_000n, 60_000n])
       return withLedger(at, store => findCurrent(store, 'recipientId = ?', recipientId)[0]?.kind)
@@ -407,7 +407,7 @@ describe('the officers of a payout run', () => {
     expect(await w.fiat(`order ${common} --provider ${provider} --rate 120 --out orders.json --key-env OFFICER`))
       .to.contain('3 people, 1,320 KES for 11 nxUSD')
       .and.contain('ID cara gets no order')
-    expect(await w.fiat('approve orders.json --people people.csv --key-env MANAGER --yes')).to.match(
+    expect(await w.fiat('approve orders.json --rate 120 --people people.csv --key-env MANAGER --yes')).to.match(
       /they get +1,320 KES/,
     )
     expect(await onChain()).to.deep.equal(['fay 240', 'gil 960'])

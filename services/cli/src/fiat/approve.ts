@@ -11,6 +11,7 @@ import { journalOrders } from '@nexus/payments/payouts/journal'
 import { listLeftOut } from '@nexus/payments/payouts/left-out'
 import { nextPartName, readOrderFile } from '@nexus/payments/payouts/order-file'
 import { reviewWarnings } from '@nexus/payments/payouts/review/review'
+import { requireSameRate, withRateInput } from '@nexus/payments/payouts/review/typed-rate'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
 import { sumPayments, withLines } from '@nexus/payments/payouts/runs/lines'
 import { readRuns } from '@nexus/payments/payouts/runs/view'
@@ -37,6 +38,10 @@ export const approve = transaction({
   options: {
     people: optional('file', 'New table (CSV) of whom it pays, for you and for the page for staff'),
     template: optional('name', 'How the provider pays, as for `nexus fiat order`, if a rule asks about the provider'),
+    rate: optional(
+      'number',
+      'How much of the currency one token is worth, as you know it. It must be the rate of the orders, and is needed if there is none to compare with',
+    ),
     payees: flag('In place of a file: sign the heirs and changed numbers that wait. It sends no transaction'),
     initiator: optional('address', 'With --payees: the account that signs the orders of these people'),
     reversed: flag(
@@ -78,6 +83,11 @@ export const approve = transaction({
           findings,
         },
       )
+    try {
+      requireSameRate(review.orderedRate, input.rate)
+    } catch (error) {
+      throw withRateInput(error, 'add --rate')
+    }
     const changes = await readOrderChanges(input, vault, open)
     if (changes.length > 0) requireSigningKey(deps)
     const cautions = reviewWarnings(review).map(commandText)

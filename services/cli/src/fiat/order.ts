@@ -115,6 +115,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
       ? null
       : await withProgramme(options, store => reviewOrderFile({ store, vault, network }, file, now(), template))
   const breaches = review?.findings.map(findingAdvice).map(commandText) ?? []
+  const askedRate = review?.orderedRate?.mustBeTyped ? ' --rate RATE' : ''
   const parts = splitOrders({ ...file, run: listed?.draft }, orders)
   // Each file is approved by itself, and could pass a rule that they break together.
   const isWritten = !dryRun && (parts.length === 1 || (parts.length > 1 && breaches.length === 0))
@@ -169,7 +170,9 @@ export async function signOrders(options: OrderOptions): Promise<void> {
         .filter(({ person }) => !owedPeople.has(person))
         .map(({ person, reason }) => `ID ${person} gets no order: ${reason}`),
       ...breaches.map(breach => `Nobody can approve this. ${breach}`),
-      ...(isWritten ? files.map(name => `Next, by the approver: nexus fiat approve ${name}`) : ['Nothing was written']),
+      ...(isWritten
+        ? files.map(name => `Next, by the approver: nexus fiat approve ${name}${askedRate}`)
+        : ['Nothing was written']),
     ),
   )
 }

@@ -10,6 +10,7 @@ import { createListGroup } from '@nexus/payments/payouts/list-group'
 import { listMessages, type Officer } from '@nexus/payments/payouts/messages'
 import { preparePayouts } from '@nexus/payments/payouts/prepare'
 import { relayOrders } from '@nexus/payments/payouts/relay'
+import { withRateInput } from '@nexus/payments/payouts/review/typed-rate'
 import { approvePayouts, signPayouts } from '@nexus/payments/payouts/sign'
 import { readRowChanges, withEarlierChanges } from '@nexus/payments/people/lists/row-changes'
 import { findOrderChanges } from '@nexus/payments/people/payees/changes'
@@ -167,6 +168,8 @@ export interface ApproveOrdersParameters {
   by: string
   /** Repeats confirmed payments that the provider gave back. Find each reversal on its statement first. */
   reversed?: boolean | undefined
+  /** The rate of the orders as the approver knows it, such as `129.50`. It is needed if the ledger has none to compare with. */
+  rate?: string | undefined
   /** Asked for each order that goes to another payee than the approved one. Without it, such a batch is refused. */
   confirmPayee?(change: {
     person: string
@@ -204,12 +207,15 @@ function signAs(
       at,
       hasLogin: false,
       reversed: parameters.reversed,
+      rate: parameters.rate,
     }
     const signatures: Hex[] = []
     const { messages } = listMessages(deps.store, answer.number, officer)
     if (officer === 'approver') await confirmPayees(deps, parameters)
     for (const message of messages) signatures.push(await signTypedData(client, { ...message, account }))
-    await (officer === 'initiator' ? signPayouts : approvePayouts)(deps, answer, signatures)
+    await (officer === 'initiator' ? signPayouts : approvePayouts)(deps, answer, signatures).catch(error => {
+      throw withRateInput(error, 'pass it as `rate`')
+    })
   })
 }
 
@@ -221,7 +227,7 @@ export function signOrders(
   return signAs('initiator', client, parameters)
 }
 
-/** Signs it, and its changed payees, as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`, `confirmed-again`; `needs-login` once the desk has logins */
+/** Signs it, and its changed payees, as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`, `confirmed-again`, `rate-needed`, `other-rate`; `needs-login` once the desk has logins */
 export function approveOrders(client: Client, parameters: OrderParameters & ApproveOrdersParameters): Promise<void> {
   return signAs('approver', client, parameters)
 }

@@ -19,6 +19,8 @@ import type { PayoutDeps } from './follow.ts'
 import { journalOrders } from './journal.ts'
 import { openLists } from './list-store/client.ts'
 import { listMessages, type Officer } from './messages.ts'
+import { reviewRate } from './review/rate.ts'
+import { requireSameRate } from './review/typed-rate.ts'
 import { requireRight } from './runs/approve.ts'
 import { checkPromises } from './runs/promises.ts'
 import { findRun, rebuildList } from './runs/record.ts'
@@ -120,11 +122,11 @@ export async function signPayouts(
 
 /**
  * Approves a batch as any import is approved. From then on its orders can reach the chain, so they count as sent.
- * @throws NexusError `not-signed`, `bad-signature`, `outdated`, `wrong-run`, `not-screened`, `confirmed-again`, and as `approveImport`
+ * @throws NexusError `not-signed`, `bad-signature`, `outdated`, `wrong-run`, `not-screened`, `confirmed-again`, and as `requireSameRate` and `approveImport`
  */
 export async function approvePayouts(
   deps: PayoutDeps,
-  { reversed, ...answer }: Answer & { reversed?: boolean | undefined },
+  { reversed, rate, ...answer }: Answer & { reversed?: boolean | undefined; rate?: string | undefined },
   given: readonly string[],
 ): Promise<void> {
   const { store } = deps
@@ -136,6 +138,7 @@ export async function approvePayouts(
   const signatures = await requireSigned(deps, number, 'approver', given)
   await shareChecks(store, deps.vault)
   await requireCurrent(deps, number, at)
+  requireSameRate(reviewRate(store, number, at)?.ordered ?? null, rate)
   const draft = findRun(store, number)
   const repeated = draft && list ? await listConfirmedAgain(await requireRuns(deps.network), draft.run, list) : []
   requireReversalsFound(repeated.length, reversed)

@@ -97,7 +97,7 @@ describe("the officers' decisions, through a running bridge and committee (long)
     const inVault = ['--vault', places.vault.folder, '--vault-key', places.vault.keyFile]
     const order = `fiat order --approver ${manager.address} --provider ${seller.address} --template mobile-money --rate 100 --key-env THE_KEY`
     await world.nexus(officer, ...order.split(' '), '--out', file('orders.json'), ...inVault, ...world.on)
-    await world.act(manager, 'fiat', 'approve', file('orders.json'), ...inVault)
+    await world.act(manager, 'fiat', 'approve', file('orders.json'), '--rate', '100', ...inVault)
     const accepts = [{ asset: manifest.assets['nxUSD'], decimals: 6, rate: '100' }]
     const config = { ...(await service(seller)), ...places, payments, members, accepts, purpose: 'Maize' }
     stops.push((await startBridge(bridgeSchema.parse(config), { log })).stop)

@@ -1,7 +1,7 @@
 import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
 import { isWarning, type Listed, listingTable, overviewOf, type View } from '../../payouts/review/listing.ts'
-import { reviewImport } from '../../payouts/review/review.ts'
+import { type Review, reviewImport } from '../../payouts/review/review.ts'
 import { wordOf } from '../../people/lists/columns.ts'
 import { listDeadRows } from '../../people/payees/dead-orders.ts'
 import { listEarlierNumbers } from '../../people/register/payees.ts'
@@ -209,18 +209,18 @@ function endedPage({ store }: Visit, one: OpenImport): Page {
   )
 }
 
-function answerCard(visit: Visit, one: OpenImport, isAllowed: boolean): Content {
+function answerCard(visit: Visit, one: OpenImport, { orderedRate }: Review, isAllowed: boolean): Content {
   const { user, forms } = visit
   if (one.approvedAt !== null)
     return card('Approved', [
       html`<p>By ${text(one.approvedBy ?? '')} on ${one.showDay(one.approvedAt)}.</p>`,
-      when(one.isOnChain, () => walletForm(visit, one.number)),
+      when(one.isOnChain, () => walletForm(visit, one.number, orderedRate)),
       actions(linkButton(one.path, 'Go on', true)),
       withdrawalForm(visit, one),
     ])
   if (one.isOnChain && user.role !== 'approver')
     return card('Signatures', [
-      when(isAllowed, () => walletForm(visit, one.number)),
+      when(isAllowed, () => walletForm(visit, one.number, orderedRate)),
       when(one.isOfficer, () => actions(linkButton('/payouts', 'Prepare again'))),
     ])
   if (user.role !== 'approver')
@@ -230,7 +230,9 @@ function answerCard(visit: Visit, one: OpenImport, isAllowed: boolean): Content 
     ])
   return card('Your answer', [
     quiet('Compare the people with a list that you trust, such as the signed one.'),
-    when(isAllowed, () => (one.isOnChain ? walletForm(visit, one.number) : actions(approveForm(visit, one)))),
+    when(isAllowed, () =>
+      one.isOnChain ? walletForm(visit, one.number, orderedRate) : actions(approveForm(visit, one)),
+    ),
     folded(
       'Reject, and ask for changes',
       forms.form(`/reject/${one.number}`, forms.field('changes', 'What must change'), actions(button('Reject'))),
@@ -278,7 +280,7 @@ export function approvalPage(visit: Visit): Page {
     when(isWaiting, () => check.warnings.map(warning => note(text(pageMessage(warning))))),
     when(isWaiting, () => remarksNote(visit, check.remarks)),
     when(isWaiting, () => warnings(visit, one, overview)),
-    html`<div class="columns">${card('Checks', checks)}${answerCard(visit, one, isAllowed && !isOutdated)}</div>`,
+    html`<div class="columns">${card('Checks', checks)}${answerCard(visit, one, check, isAllowed && !isOutdated)}</div>`,
     leftOutCard(visit, one),
     card('People', [
       peopleTable(visit, one, overview.list, view),

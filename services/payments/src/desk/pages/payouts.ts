@@ -6,6 +6,7 @@ import { owedText } from '../../payouts/left-out.ts'
 import { dayAssetsOf } from '../../payouts/owed.ts'
 import { findOrdered, type OwedPayout, type PayoutTerms, preparePayouts } from '../../payouts/prepare.ts'
 import { findReference } from '../../payouts/review/rate.ts'
+import { withRateInput } from '../../payouts/review/typed-rate.ts'
 import { approvePayouts, signPayouts } from '../../payouts/sign.ts'
 import { sumOf } from '../../policies/local-currency/amounts.ts'
 import { formatRate } from '../../policies/local-currency/compare-rate.ts'
@@ -158,6 +159,10 @@ async function noteLimits({ store, settings }: Visit, { provider, template }: Pa
     recordLimits(store, provider, toLimits(template, await readStatedLimits(connection, template.currency)))
 }
 
+/** Before one or two digits, a comma cannot separate thousands. */
+const readRate = ({ sent }: Visit): string | undefined =>
+  sent.text('rate').replace(/^(\d+),(\d{1,2})$/, '$1.$2') || undefined
+
 export function addPayouts(routes: Routes): void {
   const again = { again: approvalPage }
   routes.get('/payouts', READERS, payoutsPage)
@@ -172,8 +177,7 @@ export function addPayouts(routes: Routes): void {
       const deps = await connectPayouts(store, settings)
       await noteLimits(visit, deps.terms).catch(describeFailure)
       const number = await preparePayouts(deps, deps.terms, {
-        // Before one or two digits, a comma cannot separate thousands.
-        rate: sent.text('rate').replace(/^(\d+),(\d{1,2})$/, '$1.$2') || undefined,
+        rate: readRate(visit),
         todaysValue: sent.fields.has('todaysValue'),
         retry: sent.fields.has('retry'),
         by: user.name,
@@ -215,9 +219,11 @@ export function addPayouts(routes: Routes): void {
       await askLimits(visit, number)
       await approvePayouts(
         deps,
-        { number, by: user.name, at, hasLogin: true, reversed: sent.fields.has('reversed') },
+        { number, by: user.name, at, hasLogin: true, reversed: sent.fields.has('reversed'), rate: readRate(visit) },
         readSignatures(visit),
-      )
+      ).catch(error => {
+        throw withRateInput(error, 'enter it under Rate')
+      })
       change(`approved import ${number}`, () => startAutomatically(store, settings, number))
       await background.nudge()
       return { to: `/payouts/${number}`, done: `Import ${number} is approved.` }

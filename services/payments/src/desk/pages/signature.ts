@@ -14,18 +14,18 @@ interface SignatureOptions {
   label: string
   /** In place of the form for a pasted signature. */
   elsewhere?: Content | undefined
-  /** Further fields of both forms. */
-  fields?: Content
+  /** Makes further fields. It is called for each form, because a field's ID must be unique on the page. */
+  fields?: () => Content
 }
 
 export const signatureForm = (
   forms: Forms,
-  { action, requests, label, elsewhere, fields = '' }: SignatureOptions,
+  { action, requests, label, elsewhere, fields = () => '' }: SignatureOptions,
 ): Content => [
   forms.form(
     action,
     hidden('signatures', ''),
-    fields,
+    fields(),
     actions(html`<button type="button" class="main" data-requests="${requests}">${label}</button>`),
     html`<p role="status"></p>`,
   ),
@@ -36,7 +36,7 @@ export const signatureForm = (
         action,
         html`<p>Sign ${link(`${requests}?file`, 'the message')} as typed data (EIP-712).</p>`,
         forms.field('signatures', 'Signature'),
-        fields,
+        fields(),
         actions(button('Add the signature')),
       ),
   ),

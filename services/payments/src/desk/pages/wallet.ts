@@ -6,6 +6,7 @@ import { messageText } from '@nexus/kit/message'
 import { encodeFunctionData, toHex } from 'viem'
 import { say } from '../../payouts/duties/messages.ts'
 import { listMessages, planOpening } from '../../payouts/messages.ts'
+import type { OrderedRate } from '../../payouts/review/typed-rate.ts'
 import { warnsOfReversals } from '../../payouts/runs/warnings.ts'
 import { findOrderChanges, hasReplacedPayee, PAYEE_REPLACED } from '../../people/payees/changes.ts'
 import { bigintJson, eachOrder, listPending, requireBatch } from '../../store/batches.ts'
@@ -29,7 +30,12 @@ function nextStep({ store, settings }: Visit, number: number): keyof typeof STEP
   return !isRelayed && listPending(store, 'sent').includes(number) ? 'open' : null
 }
 
-export function walletForm(visit: Visit, number: number): Content {
+const rateField = ({ forms }: Visit, { currency, symbol }: OrderedRate): Content =>
+  forms.field('rate', 'Rate', {
+    hint: `${currency} for one ${symbol}. Nothing is there to compare the officer's rate with, so take yours from the provider.`,
+  })
+
+export function walletForm(visit: Visit, number: number, ordered: OrderedRate | null): Content {
   const step = nextStep(visit, number)
   if (step === null) return ''
   const { role, label, waits } = STEPS[step]
@@ -43,7 +49,10 @@ export function walletForm(visit: Visit, number: number): Content {
   const changes = step === 'approve' ? findOrderChanges(visit.store, eachOrder(visit.store, number)) : []
   if (hasReplacedPayee(visit.store, changes)) return note(pageMessage(PAYEE_REPLACED))
   const hasReversals = step === 'approve' && warnsOfReversals(requireBatch(visit.store, number).leftOwed)
-  const fields = hasReversals ? forms.checkbox('reversed', messageText(say('reversed'))) : ''
+  const fields = () => [
+    step === 'approve' && ordered?.mustBeTyped ? rateField(visit, ordered) : '',
+    hasReversals ? forms.checkbox('reversed', messageText(say('reversed'))) : '',
+  ]
   return [
     when(changes.length, () => [
       note(

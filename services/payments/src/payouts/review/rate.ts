@@ -15,6 +15,7 @@ import { importOf } from '../../store/ledger.ts'
 import { rateText, statedRates } from '../../store/rates.ts'
 import { type PromisedOrder, reviewPromised } from './promised.ts'
 import type { Reference } from './reference-rate.ts'
+import { type OrderedRate, toOrderedRate } from './typed-rate.ts'
 
 const RECENT_DAYS = 31
 /** A sale can be a season ago. */
@@ -55,6 +56,8 @@ export interface RateReview {
   text: string
   findings: Finding[]
   warning: Advice | null
+  /** Null if all orders have a published rate. */
+  ordered: OrderedRate | null
 }
 
 const stateRate = ({ asset }: BatchTerms, currency: string): Remedy => ({
@@ -115,9 +118,10 @@ export function reviewRate(store: Store, number: number, at: string): RateReview
     if (!rate) others.push({ amount: one.order.amount, assets: one.order.assets })
     return rate ? [{ ...one, rate }] : []
   })
+  const reference = findReference(store, batch, currency, at)
   const reviews = [
     reviewPromised(store, promised, { asset, currency }, findReference(store, { asset }, currency, at)),
-    reviewDayRate(others, batch, currency, findReference(store, batch, currency, at)),
+    reviewDayRate(others, batch, currency, reference),
   ]
   if (reviews.every(({ texts }) => texts.length === 0)) return null
   const problem = "order again at the right rate. If the market has moved, today's rate is needed"
@@ -132,5 +136,6 @@ export function reviewRate(store: Store, number: number, at: string): RateReview
       ...returned,
     ],
     warning: reviews[1]?.warnings.length ? { reason: warning, remedies } : warning || null,
+    ordered: toOrderedRate(others, asset, currency, reference === null),
   }
 }

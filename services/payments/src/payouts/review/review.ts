@@ -11,6 +11,7 @@ import { type ApprovalCheck, checkApproval } from '../../transfers/approval.ts'
 import { findRepeats, type Repeat } from '../../transfers/repeats.ts'
 import { findNamesakes } from './namesakes.ts'
 import { reviewRate } from './rate.ts'
+import type { OrderedRate } from './typed-rate.ts'
 import { findUnusual } from './unusual.ts'
 
 /** All that an approver must know of a list or a batch of orders. Findings stop the approval; repeats and warnings are hers to judge. Only the remarks can name a payee. */
@@ -23,6 +24,8 @@ export interface Review extends ApprovalCheck {
   numbersFrom: string | null
   /** At which tokens become local money. */
   exchange: string | null
+  /** Null if no order is at a rate that an officer gave. */
+  orderedRate: OrderedRate | null
 }
 
 const MAX_ROWS = 100
@@ -64,6 +67,7 @@ export function reviewImport(store: Store, number: number, at: string): Review {
     remarks: [...(source?.reading ?? []), ...readRemarks(store, number)],
     numbersFrom: source?.numbers || null,
     exchange: rate?.text ?? null,
+    orderedRate: rate?.ordered ?? null,
   }
 }
 

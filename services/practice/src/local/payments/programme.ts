@@ -92,7 +92,10 @@ export function programme(deps: NetworkDeps) {
         out: shell.relative(file),
       }
       await shell.sign(officer, 'fiat order', flags)
-      await shell.send(manager, `fiat approve ${shell.relative(file)}`, vaultFlags(provider))
+      await shell.send(manager, `fiat approve ${shell.relative(file)}`, {
+        ...vaultFlags(provider),
+        rate: provider.rate,
+      })
       const { orders, run } = readOrderFile(file, JSON.parse(readFileSync(file, 'utf8')))
       return orders.length + (run?.run.count ?? 0)
     },
