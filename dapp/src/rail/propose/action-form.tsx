@@ -56,7 +56,7 @@ export function ActionForm({ rail, kind, action, instead, remedy, repeats, child
       listHref={`#/proposal/${rail.id}/new`}
       hrefOf={id => `#/proposal/${rail.id}/${id}`}
       read={async typed =>
-        readDraft(suite, rail, await action(typed), typed('reason'), isAgain(typed) || repeats?.isAgain).catch(
+        readDraft(suite, rail, await action(typed), typed('reason'), isAgain(typed) || repeats?.isAgain === true).catch(
           repeats?.refused,
         )
       }
