@@ -93,7 +93,7 @@ function readGifts(source: Uint8Array | Table, options: FileOptions): RoundRead 
   }
 }
 
-const withMark = (amounts: AmountForm, mark: AmountForm['decimalMark']): AmountForm =>
+const withMark = (amounts: AmountForm, mark: AmountForm['decimalMark'] | undefined): AmountForm =>
   mark && !amounts.decimalMark ? { ...amounts, decimalMark: mark } : amounts
 
 async function readOnce(path: string, options: FileOptions): Promise<Round> {

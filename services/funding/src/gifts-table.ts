@@ -1,7 +1,7 @@
 /** Reads a table of gifts as every list is read: its totals are no rows, and gifts that are set apart do not count unasked. */
 import { Refusal } from '@nexus/kit/refusal'
 import { plainName } from '@nexus/kit/tables/dialect'
-import { saysTotal } from '@nexus/kit/tables/extent'
+import { FOOTER, saysTotal } from '@nexus/kit/tables/extent'
 import { dialectOf, type NamedHeader } from '@nexus/kit/tables/header'
 import { type ListOptions, type ListRow, type ListSpec, openList } from '@nexus/kit/tables/list'
 import { recordAt } from '@nexus/kit/tables/records'
@@ -33,6 +33,12 @@ const COLUMNS = {
 const isAnonymous = wordSet(
   'anonymous, anonymous donor, anon, unknown, anonyme, anónimo, anónima, anonym, مجهول, فاعل خير',
 )
+
+function hasPayee({ cell, fields }: ListRow<Field>): boolean {
+  const isName = (name: string) => name !== '' && !name.endsWith(':') && !(/^\D{0,20}$/.test(name) && saysTotal(name))
+  const isFooter = !/\d/.test(cell('amount')) && fields.some(field => FOOTER.test(field))
+  return isName(cell('project')) && isName(cell('contributor')) && !isFooter
+}
 
 const refuse = (code: string, what: string) => new Refusal(code, what)
 
@@ -83,10 +89,7 @@ export function openGifts(source: Uint8Array | Table, options: ListOptions, amou
     columns: COLUMNS,
     readsStatuses: 'of gifts',
     findHeader: text => (isChosen ? null : findUsualHeader(text, amountColumn)),
-    hasPayee: ({ cell }) =>
-      [cell('project'), cell('contributor')].every(
-        name => name !== '' && !/:$/.test(name) && !(/^[^\d]{0,20}$/.test(name) && saysTotal(name)),
-      ),
+    hasPayee,
     markRow,
   }
   const list = openList(source, spec, options)

@@ -213,6 +213,8 @@ export interface PaymentRemedies {
   retry: true
   /** State what one `base` is worth in `quote`. */
   stateRate: { base: string; quote: string; day?: string }
+  /** Give the rate of orders, as their approver. */
+  typeRate: true
   /** Say where a figure is from, as in this example. */
   source: string
   /** Act under another person's name. */

@@ -11,7 +11,7 @@ import { journalOrders } from '@nexus/payments/payouts/journal'
 import { listLeftOut } from '@nexus/payments/payouts/left-out'
 import { nextPartName, readOrderFile } from '@nexus/payments/payouts/order-file'
 import { reviewWarnings } from '@nexus/payments/payouts/review/review'
-import { requireSameRate, withRateInput } from '@nexus/payments/payouts/review/typed-rate'
+import { requireSameRate } from '@nexus/payments/payouts/review/typed-rate'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
 import { sumPayments, withLines } from '@nexus/payments/payouts/runs/lines'
 import { readRuns } from '@nexus/payments/payouts/runs/view'
@@ -83,11 +83,7 @@ export const approve = transaction({
           findings,
         },
       )
-    try {
-      requireSameRate(review.orderedRate, input.rate)
-    } catch (error) {
-      throw withRateInput(error, 'add --rate')
-    }
+    requireSameRate(review.orderedRate, input.rate)
     const changes = await readOrderChanges(input, vault, open)
     if (changes.length > 0) requireSigningKey(deps)
     const cautions = reviewWarnings(review).map(commandText)

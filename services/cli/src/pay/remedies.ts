@@ -23,6 +23,7 @@ export const PAYMENT_OFFERS: Offers<PaymentRemedies & SaleRemedies & OperatorRem
   retry: () => 'import the list again with --retry',
   stateRate: ({ base, quote, day }) =>
     `state it with nexus pay rate "1 ${base} = … ${quote}"${day ? ` --day ${day}` : ''} --source NAME`,
+  typeRate: () => 'add --rate',
   source: example => `add one such as --source "${example}"`,
   otherName: () => 'give the name with --by',
   showImports: () => 'see `nexus pay show`',

@@ -11,7 +11,7 @@ import { planAction } from '../shared/declared.ts'
 import { flag, negated, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { listed, rows } from '../shared/output.ts'
-import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
+import { type ListInput, peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -23,7 +23,7 @@ import { gateArgument, parseScore } from './gate.ts'
 import { planIndexingAfter } from './indexing.ts'
 
 async function parseResidents(
-  input: ColumnNames & Partial<Record<'account' | 'person' | 'list', string>>,
+  input: Pick<ColumnNames, 'accountColumn' | 'personColumn'> & ListInput & Partial<Record<'account' | 'person' | 'list', string>>,
 ): Promise<Resident[]> {
   const { account, person, list } = input
   try {

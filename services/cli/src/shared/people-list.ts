@@ -13,7 +13,7 @@ import { type Input, oneOf, optional, optionalRepeated } from './fields.ts'
 /** Takes `amount=Net pay` apart. @throws NexusError `bad-option` */
 export function splitColumn(text: string): [field: string, header: string] {
   const [, field, header = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
-  if (field !== undefined) return [field.trim(), header.trim()]
+  if (field !== undefined) return [field.trim().replace(/^id$/, 'person'), header.trim()]
   throw inputError('bad-option', `invalid --column "${text}": expected FIELD=HEADER, such as "amount=Net pay"`)
 }
 

@@ -8,7 +8,7 @@ export const quoteWord = (text: string): string =>
 
 /** Returns the words of each option that has some. */
 export function toOptions({ columns = {}, ...answers }: ListAnswers): Record<string, string[]> {
-  const column = Object.entries(columns).map(([field, header]) => `${field}=${header}`)
+  const column = Object.entries(columns).map(([field, header]) => `${field === 'person' ? 'id' : field}=${header}`)
   const options = Object.entries({ column, ...answers }).map(([key, words]): [string, string[]] => [
     key,
     [words ?? []].flat(),

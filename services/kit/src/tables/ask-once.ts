@@ -51,7 +51,7 @@ export class ReadingQuestion extends Refusal {
     const text = own.length > 0 ? first.message : reasons.join(';\n')
     const last =
       own.length > 0 && reading ? { ...confirm, when: `it is right that ${summarize(reading, proposed)}` } : confirm
-    super(first.code, text, first.details, { remedies: [...own, last], cause: first })
+    super(first.code, text, first.details, { remedies: [last, ...own], cause: first })
     this.#doubts = doubts
     this.#proposed = proposed
     this.#reading = reading
@@ -150,7 +150,7 @@ export function gatherDoubts<Options extends ListAnswers>(
 
 /** The person learns at once what only a change of the file can end, if the proposed columns are right. */
 function withLast(first: Refusal, last: Refusal | undefined): Refusal {
-  if (!last || !['total-differs', 'other-currency', 'no-header'].includes(last.code)) return first
+  if (!last || !['total-differs', 'other-currency', 'other-unit', 'bad-row', 'no-header'].includes(last.code)) return first
   return new Refusal(first.code, `${last.message};\n${first.message}`, first.details, {
     remedies: first.remedies,
     cause: first,

@@ -6,7 +6,7 @@ import { isSectionHeading } from './headings.ts'
 import { type DecimalMark, plainNumber } from './numbers.ts'
 import type { Visit } from './records.ts'
 import type { Table } from './table.ts'
-import { latinDigits, plainWords } from './words.ts'
+import { plainDigits, plainWords } from './words.ts'
 
 export interface Shape {
   /** Says whether a line names somebody to pay. Such a line is always a row. */
@@ -17,13 +17,13 @@ export interface Shape {
 
 /** Says whether a cell has an address, a phone number or a bank account, also a wrong one. */
 export const isDestination = (cell = ''): boolean =>
-  /^\W*(0x|\d{5})/.test(cell) || (!cell.includes(':') && /(\d\D?){5}/.test(latinDigits(cell)))
+  /^\W*(0x|\d{5})/.test(cell) || (!cell.includes(':') && /(\d\D?){5}/.test(plainDigits(cell)))
 
 const TOTAL =
   /^((sub|sous|grand|gran) ?)?(tota(l|ls|ux|les)|jumla|المجموع|الاجمالي|ድምር|ጠቅላላ)( |$)|^(sum|suma|soma|somme|montant total|valor total|monto total)$/
 export const saysTotal = (text: string): boolean => TOTAL.test(plainWords(text))
 /** A label, a line to sign on, or the usual words below a table. */
-const FOOTER = /[:：]|\.{4}|_{3}|…|^((prepared|approved|checked|verified|authori[sz]ed) by|signature|source)\b/i
+export const FOOTER = /[:：]|\.{4}|_{3}|…|^((prepared|approved|checked|verified|authori[sz]ed) by|signature|source)\b/i
 
 /** A longer run of lines without a payee is a wrong column, and no footer. */
 const MAX_RUN = 200
@@ -32,7 +32,7 @@ const DECIMALS = 36
 /** Returns the digits and marks of an amount, without its currency. It is empty if the cell has no one number. */
 export const numberIn = (cell = ''): string =>
   /^(?:[^\d:-]{0,8}[^\d.,:-]|[\p{L}]{1,4}\.)?(-?\d(?:[\d.,'’ \u00a0\u202f]*\d)?)(?:[^\d:]{0,12})$/u.exec(
-    latinDigits(cell).trim(),
+    plainDigits(cell).trim(),
   )?.[1] ?? ''
 
 /** Returns an amount in a unit that is smaller than any currency's, or null if the cell has none. */
@@ -81,7 +81,7 @@ export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPla
   }
 
   function sort(run: readonly Line[], beside: readonly string[], isLast: boolean, found: Extent): void {
-    let isBelowTotal = false
+    let isBelowTotal: boolean = false
     for (const one of run) {
       const [fields, line] = one
       const filled = filledOf(fields)
@@ -91,7 +91,7 @@ export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPla
       const isHeading = isAlone && (isSectionHeading(first) || /\d/.test(beside[fields.findIndex(Boolean)] ?? ''))
       const isFooter =
         !hasAmount(fields) && !beginsWithId(fields) && (isBelowTotal || filled.some(text => FOOTER.test(text)))
-      const kind =
+      const kind: 'total' | 'heading' | 'footer' | false =
         saysTotal(first) || (isLast && !isBelowTotal && isBareTotal(one, found))
           ? 'total'
           : (isHeading && !isLast) || filled.join() === filledOf(header.names).join()

@@ -1,4 +1,5 @@
 /** Proposes columns whose headers are unknown, by what their cells look like. A person confirms each proposal. */
+import { max } from '../bigint.ts'
 import { findCurrencies } from './currencies.ts'
 import { numberIn, readSize, saysTotal } from './extent.ts'
 import { headerCandidates, type ListHeader } from './header.ts'
@@ -6,7 +7,7 @@ import { headerWith, isRemarks, labelOf, namesCount, namesMoney, namesOtherNumbe
 import { guessMark } from './list-amounts.ts'
 import { readRecords } from './records.ts'
 import { ADDRESS, DATE } from './rival-columns.ts'
-import { latinDigits } from './words.ts'
+import { plainDigits } from './words.ts'
 
 /** An `id` differs in each row, as a `name` nearly does. A `choice` repeats, as the projects in a list of gifts do. */
 export type ColumnForm = 'address' | 'amount' | 'id' | 'name' | 'donor' | 'choice' | ((cell: string) => boolean)
@@ -18,7 +19,7 @@ const MAX_LENGTH = 65_536
 export function guessHeader(text: string): ListHeader | null {
   let best: { header: ListHeader; words: number } | undefined
   for (const { delimiter, headerLine, fields } of headerCandidates(text.slice(0, MAX_LENGTH))) {
-    if (delimiter === ' ' || fields.some(field => /^\W*(0x\w{8}|\d{6})/.test(latinDigits(field)))) continue
+    if (delimiter === ' ' || fields.some(field => /^\W*(0x\w{8}|\d{6})/.test(plainDigits(field)))) continue
     const words = fields.filter(field => /\p{L}/u.test(field)).length
     if (words > (best?.words ?? 1)) best = { header: { delimiter, headerLine, names: fields, missing: [] }, words }
     if (headerLine > (best?.header.headerLine ?? headerLine) + 10) break
@@ -33,6 +34,8 @@ interface Profile {
   distinct: number
 }
 
+/** Beside a total or a budget, such a column has what is paid now. */
+const namesPaid = headerWith('net, payable, payment, payout, due, payer, pagar, neto, líquido')
 const namesProject = headerWith('project, projects, cause, campaign, grant, projet, proyecto, projeto')
 const namesDonor = headerWith('donor, donors, contributor, supporter, giver, donateur, donante, doador')
 const share = (cells: readonly string[], fits: (cell: string) => boolean): number =>
@@ -55,7 +58,7 @@ export function proposeColumns<Field extends string>(
     readRecords(
       start,
       header,
-      (fields, line) => line > header.headerLine && records.push(fields.map(one => latinDigits(one).trim())),
+      (fields, line) => line > header.headerLine && records.push(fields.map(one => plainDigits(one).trim())),
     )
   } catch {
     // The start can end within quotes. The reader says so if the file is at fault.
@@ -109,8 +112,10 @@ export function proposeColumns<Field extends string>(
     })
     // What is paid is among the largest sums, and mostly stands behind what it is computed from.
     const best = Math.max(...found.map(({ score }) => score))
-    const likely = found.filter(({ score }) => score >= best - 2)
-    const largest = likely.reduce((most, { sum }) => (sum > most ? sum : most), 0n)
+    const near = found.filter(({ score }) => score >= best - 2)
+    const paid = near.filter(({ one }) => namesPaid(one.name))
+    const likely = paid.length > 0 ? paid : near
+    const largest = likely.map(({ sum }) => sum).reduce(max, 0n)
     const large = likely.filter(({ sum }) => 2n * sum > largest)
     return large.findLast(({ score }) => score === Math.max(...large.map(other => other.score)))?.one
   }

@@ -155,7 +155,7 @@ export function openReading(layout: ListLayout, answers: ListAnswers, kept: Kept
         : included.has(column, value)
     if (isGrave(doubt)) return included.hasValue(place, value)
     if (ignored.includes(place) || included.has(place, value)) {
-      const one = getOrInsert(accepted, place, () => ({ values: new Set(), isRemark: doubt.isRemark }))
+      const one = getOrInsert(accepted, place, () => ({ values: new Set<string>(), isRemark: doubt.isRemark }))
       if ((kind === 'remark' || kind === 'unknown-status') && one.values.size < MAX_KEPT) one.values.add(value)
       return true
     }

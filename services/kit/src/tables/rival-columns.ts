@@ -1,7 +1,7 @@
 /** Finds the unread columns that could change what a list means. Lists of headers are never complete, so the cells decide. */
 
 import { excerpt } from '../refusal.ts'
-import { headerWith, labelOf, namesCount, namesMoney, namesOtherNumber, namesText } from './header-words.ts'
+import { headerWith, labelOf, namesCount, namesMoney, namesOtherNumber, namesText, wordsOf } from './header-words.ts'
 import { isAboutRelative, isNo, isYes } from './status-words.ts'
 import type { EachRecord } from './table.ts'
 import { isPlaceholder, latinDigits, plainWords, wordSet } from './words.ts'
@@ -43,9 +43,10 @@ const namesMark = (header: string): boolean => countsByYes(header) || countsByNo
 /** Returns whether a cell under a header such as "Approved?" or "Paid" lets its row count, or undefined if the two do not say. */
 export function readChoice(header: string, text: string): boolean | undefined {
   const answer = readYesOrNo(text)
-  if (countsByNo(header)) return text === '' || (answer && answer === 'no')
+  if (countsByNo(header)) return text === '' || (answer === undefined ? undefined : answer === 'no')
   // "Do not pay" has a word that lets rows count.
-  return countsByYes(header) && !isDenial(header) ? text !== '' && answer && answer === 'yes' : undefined
+  if (!countsByYes(header) || isDenial(header)) return undefined
+  return text !== '' && (answer === undefined ? undefined : answer === 'yes')
 }
 const isDenial = headerWith('not, no, non, don, dont, never, stop, refused, denied, pending, needs, awaiting')
 const namesOtherMark = headerWith('consent, photo, has, have, does, do, own, owns')

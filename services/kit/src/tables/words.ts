@@ -15,6 +15,24 @@ export const latinDigits = (text: string): string =>
         .replace(/(?<=\d)[٫٬،．，](?=\d)/g, mark => SEPARATORS[mark] ?? mark)
         .trim()
 
+/** The zeros of Devanagari, Bengali, Gurmukhi, Gujarati, Odia, Tamil, Telugu, Kannada, Malayalam, Thai, Lao, Burmese and Khmer. */
+const ZEROS = [0x966, 0x9e6, 0xa66, 0xae6, 0xb66, 0xbe6, 0xc66, 0xce6, 0xd66, 0xe50, 0xed0, 0x1040, 0x17e0]
+
+function toDigit(digit: string): string {
+  const code = digit.charCodeAt(0)
+  const zero = ZEROS.find(one => code >= one && code < one + 10)
+  return zero === undefined ? digit : `${code - zero}`
+}
+
+/**
+ * As `latinDigits`, for a phone number or an amount. It also reads Asian digits, and drops the commas of lakhs, as in 1,04,960.
+ * IDs keep those, because ledgers have stored them so.
+ */
+export function plainDigits(text: string): string {
+  const digits = /^[ -~]*$/.test(text) ? text : latinDigits(text).replace(/[^\P{Nd}0-9]/gu, toDigit)
+  return digits.includes(',') ? digits.replace(/(?<![\d,.])[1-9]\d?(,\d\d)+,\d{3}(?![\d,])/, all => all.replaceAll(',', '')) : digits
+}
+
 /** Makes words comparable: small letters without accents, vowel marks or signs, and one blank between words. */
 export const plainWords = (text: string): string =>
   latinDigits(text)

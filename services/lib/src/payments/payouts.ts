@@ -10,7 +10,6 @@ import { createListGroup } from '@nexus/payments/payouts/list-group'
 import { listMessages, type Officer } from '@nexus/payments/payouts/messages'
 import { preparePayouts } from '@nexus/payments/payouts/prepare'
 import { relayOrders } from '@nexus/payments/payouts/relay'
-import { withRateInput } from '@nexus/payments/payouts/review/typed-rate'
 import { approvePayouts, signPayouts } from '@nexus/payments/payouts/sign'
 import { readRowChanges, withEarlierChanges } from '@nexus/payments/people/lists/row-changes'
 import { findOrderChanges } from '@nexus/payments/people/payees/changes'
@@ -213,9 +212,7 @@ function signAs(
     const { messages } = listMessages(deps.store, answer.number, officer)
     if (officer === 'approver') await confirmPayees(deps, parameters)
     for (const message of messages) signatures.push(await signTypedData(client, { ...message, account }))
-    await (officer === 'initiator' ? signPayouts : approvePayouts)(deps, answer, signatures).catch(error => {
-      throw withRateInput(error, 'pass it as `rate`')
-    })
+    await (officer === 'initiator' ? signPayouts : approvePayouts)(deps, answer, signatures)
   })
 }
 

@@ -24,6 +24,7 @@ export const PAYMENT_OFFERS: Offers<PaymentRemedies> = {
   providerCountry: null,
   retry: () => 'import the list again with `retry: true`',
   stateRate: ({ base, quote }) => `state "1 ${base} = … ${quote}" with \`stateExchangeRate\``,
+  typeRate: () => 'pass it as `rate`',
   source: example => `${pass('source', example)}, for example`,
   otherName: () => 'pass that name as `by`',
   showImports: null,

@@ -41,6 +41,7 @@ const OFFERS: Offers<Pick<ChainRemedies, 'acceptRisk'> & TableRemedies & Payment
   providerCountry: null,
   retry: () => 'try again',
   stateRate: () => 'an officer enters it under Rules',
+  typeRate: () => 'enter it under Rate',
   source: null,
   otherName: null,
   showImports: null,

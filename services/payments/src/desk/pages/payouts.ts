@@ -6,7 +6,6 @@ import { owedText } from '../../payouts/left-out.ts'
 import { dayAssetsOf } from '../../payouts/owed.ts'
 import { findOrdered, type OwedPayout, type PayoutTerms, preparePayouts } from '../../payouts/prepare.ts'
 import { findReference } from '../../payouts/review/rate.ts'
-import { withRateInput } from '../../payouts/review/typed-rate.ts'
 import { approvePayouts, signPayouts } from '../../payouts/sign.ts'
 import { sumOf } from '../../policies/local-currency/amounts.ts'
 import { formatRate } from '../../policies/local-currency/compare-rate.ts'
@@ -221,9 +220,7 @@ export function addPayouts(routes: Routes): void {
         deps,
         { number, by: user.name, at, hasLogin: true, reversed: sent.fields.has('reversed'), rate: readRate(visit) },
         readSignatures(visit),
-      ).catch(error => {
-        throw withRateInput(error, 'enter it under Rate')
-      })
+      )
       change(`approved import ${number}`, () => startAutomatically(store, settings, number))
       await background.nudge()
       return { to: `/payouts/${number}`, done: `Import ${number} is approved.` }

@@ -1,6 +1,6 @@
 /** If nothing is there to compare a rate with, the approver types it too. Two people hardly make the same slip. */
 import type { Asset } from '@nexus/actions/asset'
-import { Refusal, refusal, withText } from '@nexus/kit/refusal'
+import { refusal } from '@nexus/kit/refusal'
 import type { Remedy } from '@nexus/kit/remedies'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { roundingAllowance } from '../../formats/orders/order.ts'
@@ -63,7 +63,7 @@ export function requireSameRate(ordered: OrderedRate | null, typed: string | und
       'rate-needed',
       `nothing is there to compare the rate of these orders with, so the approver must say how many ${currency} one ${symbol} buys`,
       { symbol, currency },
-      remedies,
+      [{ name: 'typeRate', value: true }, ...remedies],
     )
   }
   if (Number(typed) >= min && Number(typed) <= max) return
@@ -73,7 +73,3 @@ export function requireSameRate(ordered: OrderedRate | null, typed: string | und
     { rate: formatRate(rate), typed },
   )
 }
-
-/** Adds a face's words for its input to the refusal `rate-needed`, and returns any other error as it is. */
-export const withRateInput = (error: unknown, words: string): unknown =>
-  error instanceof Refusal && error.code === 'rate-needed' ? withText(error, `${error.message}: ${words}`) : error

@@ -8,7 +8,7 @@ import { createSplitCheck, SPLIT_AMOUNT } from '@nexus/kit/tables/list-amounts'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { type Doubt, type OpenReading, openReading } from '@nexus/kit/tables/reading'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { withoutDirection } from '@nexus/kit/tables/words'
+import { plainDigits, withoutDirection } from '@nexus/kit/tables/words'
 import { latinDigits, plainWords } from '../../formats/letters.ts'
 import { phoneId } from '../../formats/same-person.ts'
 import { isBank, paysPhones, type Template } from '../../formats/template.ts'
@@ -222,6 +222,7 @@ export function clean(field: string | undefined, column: Column): string {
   if (!field) return ''
   const text = tidy(field).replace(/[\s\p{Cc}]+/gu, ' ')
   // The ID stays as it is, because the payment's ID follows from it.
+  if (column === 'phone' || column === 'amount') return plainDigits(text)
   return NUMBERS.has(column) ? latinDigits(text) : column === 'person' ? text : withoutDirection(text).trim()
 }
 
