@@ -30,7 +30,7 @@ describe('a table of payees', () => {
     'with its payer, and numbers beside the amounts': `Paid from,${dai.address}\nPayee,Address,Amount,Hours\nAna,${ana},1200.5,160\nBen,${ben},80,12`,
     'in French': `nom;adresse;montant\nAna;${ana};1200,50\nBen;${ben};80`,
     'in dollars': `address,Amount (USD),currency\n${ana},"$1,200.50",USD\n${ben},$80,USD`,
-    'with notes and statuses': `address,amount,note,status\n${ana},1200.5,Rent for May,active\n${ben},80,"Fuel, as agreed",`,
+    'with purposes and statuses': `address,amount,purpose,status\n${ana},1200.5,Rent for May,active\n${ben},80,"Fuel, as agreed",`,
     'with columns that say what they are': `#,Staff ID,address,amount,Tax,Pay grade,Phone\n1,5001,${ana},1200.5,300,7,0712345001\n2,5002,${ben},80,20,2,0712345002`,
     'with its token twice': `address,amount,token,Paid in\n${ana},1200.5,${usd.address},USDC\n${ben},80,${usd.address},USDC`,
     'for an airdrop': `token_type,token_address,receiver,amount,id\nerc20,${usd.address},${ana},1200.5,\nerc20,${usd.address},${ben},80,`,
@@ -40,7 +40,7 @@ describe('a table of payees', () => {
       expect(read(text)).to.deep.equal({ payments: clean, warnings: [] }))
 
   const refused = {
-    'line 2: "KES" is no token': `address,amount (KES)\n${ana},5`,
+    'line 1: the header "amount (KES)" says KES': `address,amount (KES)\n${ana},5`,
     'line 2: the token is empty': `address,amount,token\n${ana},5,`,
     'more cells than the header': `address,amount\n${ana},1500,2027`,
     'can be 1500 or 1.500': `address,amount\n${ana},"1,500"`,
@@ -117,9 +117,13 @@ describe('a table of payees', () => {
     const table = (note: string) => Buffer.from(`address,amount,gross,backup,note\n${ana},5,7,${ben},${note}`)
     const pay = (note: string, ignoreColumn?: string[]) =>
       readPayeeTable(table(note), { tokens: [usd], kept, ignoreColumn })
-    expect(asCommand(() => pay('May'))).to.throw('add --ignore-column "gross" --ignore-column "backup"')
-    expect(pay('May', ['gross', 'backup']).payments).to.have.length(1)
-    expect(pay('June').warnings.join()).to.include('"gross" and "backup" count as harmless')
+    expect(asCommand(() => pay('May'))).to.throw(
+      '--ignore-column "gross" --ignore-column "backup" --ignore-column "note"',
+    )
+    expect(pay('May', ['gross', 'backup', 'note']).payments).to.have.length(1)
+    expect(pay('may').warnings.join()).to.include('"gross" and "backup" count as harmless')
+    expect(() => pay('June')).to.throw(/^the table of payees: line 2: "note" says "June"/)
+    expect(JSON.stringify([...kept]).toLowerCase()).not.to.include('may')
     expect(() => pay('deceased', ['note'])).to.throw('"note" says "deceased"')
     expect(() => pay('July', [''])).to.throw('"gross" is not read')
   })
@@ -137,6 +141,11 @@ describe('a table of payees', () => {
     expect(read(`address,amount,token\n${ana},5,dai`, [usd, dai]).payments[0]?.assets).to.equal(5n * 10n ** 18n)
   })
 
-  it('warns of an address without a checksum', () =>
-    expect(read(`address,amount\n${ana},5\n${ben.toLowerCase()},6`).warnings.join()).to.match(/checksum.*: 3$/))
+  it('takes an address without a checksum only if the chain knows it, or by one answer for all', () => {
+    const table = Buffer.from(`address,amount\n${ana.toLowerCase()},5\n${ben.toLowerCase()},6`)
+    const count = (options: object) => readPayeeTable(table, { tokens: [usd], ...options }).payments.length
+    expect(() => count({})).to.throw('lines 2-3: the address has no checksum')
+    expect(() => count({ isKnown: (account: string) => account === ana.toLowerCase() })).to.throw('line 3: the address')
+    expect([count({ isKnown: () => true }), count({ includeRows: ['(no checksum)'] })]).to.deep.equal([2, 2])
+  })
 })

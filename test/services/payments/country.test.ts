@@ -87,9 +87,9 @@ describe('a list in each of our languages', () => {
     ['የአባል ቁጥር;ሙሉ ስም;ስልክ ቁጥር;መጠን;አስተያየት', 'ሞታለች', 'በነሐሴ 3 ሞቷል', 'ባሏ ሞቷል'],
   ]
   for (const [header = '', ...remarks] of lists)
-    it(`holds the dead, and pays the widow once remarks are harmless: ${header}`, () => {
+    it(`holds the dead, and pays the widow once her row counts: ${header}`, () => {
       const { people, problems } = readWith(
-        { ignoreColumn: header.split(';').slice(-1) },
+        { ignoreColumn: header.split(';').slice(-1), includeRows: ['(line 4)'] },
         header,
         ...remarks.map((text, n) => `M${n};Awa Gaye;77600004${n};500;${text}`),
       )

@@ -168,13 +168,10 @@ describe('a doubtful list of payments', () => {
     })
 
     it('takes the answer about a column, and shows it to the approver with the remarks', async () => {
-      expect(await upload(table('amount,Proposed,Remarks', '900,1950,', '900,1990,new roof'))).to.include(
-        'could hold the amounts',
-      )
-      expect(await post('/lists/1/answers'))
-        .to.include('Submit 1 person')
-        .and.include('new roof')
-      expect(await post('/lists/1/answers', { harmless: 'Remarks' })).to.include('Submit 2 people')
+      expect(await upload(table('amount,Proposed,Remarks', '900,1950,', '900,1990,new roof')))
+        .to.include('could hold the amounts')
+        .and.include('Remarks=new roof (line 3): 1 row, 900 KES')
+      expect(await post('/lists/1/answers')).to.include('Submit 2 people')
       await post('/lists/1/submit')
       const { body } = await (await desk.logIn('Mark', 'approver')).get('/imports/1/approve')
       expect(body)

@@ -77,16 +77,16 @@ describe('an insurer in Mozambique', () => {
     expect(said).to.contain('0 people').and.not.contain('not read')
     expect(held()).to.equal('2,3,4,5,6,7,8,9,10,11,12')
     rmSync(path.join(root, 'list-problems.csv'))
-    const answered = await run(`${IMPORT} --ignore-column Observações --release-row 12`)
-    expect(answered.said).to.contain('6 people')
-    expect(held()).to.equal('4,5,6,7,8')
+    const answered = await run(`${IMPORT} --ignore-column Observações --release-row 9 --release-row 12`)
+    expect(answered.said).to.contain('4 people')
+    expect(held(), 'whether somebody has left is decided for each row').to.equal('4,5,6,7,8,10,11')
     const approval = (await run('pay approve 1 --by Mark --dry-run')).said
     expect(approval).to.contain('called the column "Observações" harmless')
     expect(approval).to.contain('Row 9 is not held: "Observações" says "falecido - pagar à viúva"')
     const again = (await run(`${IMPORT} --dry-run`)).said
-    expect(again, 'a kept answer lets no death through, but the released row stays')
-      .to.contain('3 people')
-      .and.contain('keep what the officer made of them: 12\n')
+    expect(again, 'a kept answer lets no death through, but the released rows stay')
+      .to.contain('4 people')
+      .and.contain('keep what the officer made of them: 9, 12\n')
   })
 
   it('reads any word for a death in the columns of the eligible and the deceased, unless told not to', async () => {
@@ -123,13 +123,15 @@ describe('an insurer in Mozambique', () => {
     const refused = await run(create, 'account,weight,status', ...rows)
     expect(refused.status).to.equal(2)
     expect(JSON.parse(refused.said).message).to.match(
-      /line 3: "status" says "deceased".*line 4: "status" says "rejected".*--ignore-column "status"/s,
+      /line 3: "status" says "deceased".*line 4: "status" says "rejected".*--exclude-rows "status=deceased" --exclude-rows "status=rejected"/s,
     )
-    expect((await run(`${create} --ignore-column Status`)).said).to.contain('3 households')
+    expect((await run(`${create} --ignore-column Status`)).status).to.equal(2)
+    const chosen = '--include-rows Status=deceased --include-rows status=Rejected'
+    expect((await run(`${create} ${chosen}`)).said).to.contain('3 households')
     const next = (word: string) =>
       run(create.replace('list.json', `${word}.json`), 'account,weight,status', `${account(1)},1,${word}`)
-    expect((await next('tenant')).said, 'the answer is kept').to.contain('1 households')
-    expect((await next('deceased')).status, 'but not for the dead').to.equal(2)
+    for (const word of ['tenant', 'deceased'])
+      expect((await next(word)).status, 'the answer is for one file').to.equal(2)
   })
 
   it('texts in Portuguese, unless its bridge was set up in English', () => {
@@ -208,7 +210,9 @@ describe('the statuses of a list with accounts', () => {
       ]) {
         const table = list(header, `${cells[0]}`, `${cells[1]}`)
         expect(() => read(table, options), header).to.throw(`line 3: "${header}" says`)
-        expect(read(table, { ...options, ignoreColumn: [header] })).to.have.length(2)
+        expect(() => read(table, { ...options, ignoreColumn: [header] }), header).to.throw('line 3')
+        expect(read(table, { ...options, includeRows: [`${header}=${cells[1]}`] })).to.have.length(2)
+        expect(read(table, { ...options, excludeRows: [`${header}=${cells[1]}`] })).to.have.length(1)
       }
       expect(read(list('Father', 'alive', 'deceased'), options)).to.have.length(2)
       for (const [header = '', ...cells] of [
@@ -221,10 +225,12 @@ describe('the statuses of a list with accounts', () => {
         expect(
           asCommand(() => read(table, options)),
           header,
-        ).to.throw(new RegExp(`^line 3: "${header}" .*--ignore-column "${header}"$`, 's'))
+        ).to.throw(new RegExp(`^line 3: "${header}" .*--(ignore-column|exclude-rows) "${header}`, 's'))
         expect(read(table, { ...options, ignoreColumn: [header] })).to.have.length(2)
       }
-      expect(() => read(list('note', 'widow', 'DO NOT PAY'), { ignoreColumn: ['note'] })).to.throw(/^line 3: [^\n]*$/)
+      expect(() => read(list('note', 'widow', 'DO NOT PAY'), { ignoreColumn: ['note'] })).to.throw(
+        /^line 3: "note" says/,
+      )
       expect(warnings).to.deep.equal([])
     })
 })

@@ -54,7 +54,6 @@ describe('a spreadsheet of people to pay', () => {
       [8, 'duplicate'],
       [9, 'duplicate'],
       [10, 'wrong amount'],
-      [11, 'missing field'],
     ])
     expect(JSON.stringify(problems)).not.to.match(/Household [A-G]|7120000/)
   })

@@ -82,8 +82,8 @@ const CASES: Record<string, Case> = {
   },
   'two columns of amounts': {
     list: withColumn('gross', '5000', '2500'),
-    command: ['or add --ignore-column "gross"', '--ignore-column', 'gross'],
-    sdk: ['or pass `ignoreColumn: ["gross"]`', { ignoreColumn: ['gross'] }],
+    command: ['add --ignore-column "gross"', '--ignore-column', 'gross'],
+    sdk: ['pass `ignoreColumn: ["gross"]`', { ignoreColumn: ['gross'] }],
     desk: ['If you continue, the others count as harmless', 'answers', {}],
   },
   'no amounts': {

@@ -48,7 +48,8 @@ const roundOptions = {
 }
 
 /** The mark is part of the form of the amounts here. */
-const listChoices = ({ decimalMark: _, ...input }: Omit<Input<typeof roundOptions>, 'input'>) => peopleListChoices(input)
+const listChoices = ({ decimalMark: _, ...input }: Omit<Input<typeof roundOptions>, 'input'>) =>
+  peopleListChoices(input)
 
 export const match = action({
   description: 'Calculate how a matching budget is shared among projects',

@@ -23,7 +23,9 @@ import { gateArgument, parseScore } from './gate.ts'
 import { planIndexingAfter } from './indexing.ts'
 
 async function parseResidents(
-  input: Pick<ColumnNames, 'accountColumn' | 'personColumn'> & ListInput & Partial<Record<'account' | 'person' | 'list', string>>,
+  input: Pick<ColumnNames, 'accountColumn' | 'personColumn'> &
+    ListInput &
+    Partial<Record<'account' | 'person' | 'list', string>>,
 ): Promise<Resident[]> {
   const { account, person, list } = input
   try {

@@ -3,7 +3,8 @@ import { readLimited } from '@nexus/kit/read-file'
 import { Refusal } from '@nexus/kit/refusal'
 import { languageOf } from '@nexus/kit/sms-languages'
 import { formatLines } from '@nexus/kit/tables/bad-rows'
-import { openList } from '@nexus/kit/tables/list'
+import { isDestination } from '@nexus/kit/tables/extent'
+import { type ListRow, openList } from '@nexus/kit/tables/list'
 import { type ListWarning, SheetQuestion } from '@nexus/kit/tables/sheets'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
 import type { WarningConfig } from './config.ts'
@@ -38,6 +39,7 @@ const LIST = {
   mayBeEmpty: true,
   columns: COLUMNS,
   readsStatuses: true,
+  hasPayee: ({ cell }: ListRow<string>) => isDestination(cell('phone')),
 } as const
 
 /**

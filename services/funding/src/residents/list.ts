@@ -1,7 +1,7 @@
 import { Refusal } from '@nexus/kit/refusal'
 import { orByInput } from '@nexus/kit/remedies'
 import { askOnce } from '@nexus/kit/tables/ask-once'
-import { type ListOptions, openList } from '@nexus/kit/tables/list'
+import { type ListOptions, type ListRow, openList } from '@nexus/kit/tables/list'
 import { COLUMNS, MAX_RESIDENTS, plainPerson } from '../residents.ts'
 import { createDuplicateCheck } from './duplicates.ts'
 
@@ -39,6 +39,8 @@ function readTable(bytes: Uint8Array, options: RegisterListOptions) {
   return readByHeadings(bytes, [...PERSON_HEADINGS, ...HOUSEHOLD_HEADINGS, ...CARD_HEADINGS], options)
 }
 
+const hasPayee = ({ cell }: ListRow<string>): boolean => /^[^:]*\d[^:]*$/.test(cell('person'))
+
 function readByHeadings(bytes: Uint8Array, personHeadings: readonly string[], options: RegisterListOptions) {
   const columns = {
     person: {
@@ -60,13 +62,11 @@ function readByHeadings(bytes: Uint8Array, personHeadings: readonly string[], op
   const checkDuplicate = createDuplicateCheck(options)
   const { header, readRows } = openList(
     bytes,
-    { noun: 'residents', maxRows: MAX_RESIDENTS, columns, readsStatuses: true },
+    { noun: 'residents', maxRows: MAX_RESIDENTS, columns, readsStatuses: true, hasPayee },
     options,
   )
   readRows(({ cell, line }) => {
     const person = plainPerson(cell('person'), line)
-    if (/^(grand |sub)?total\b/.test(person))
-      throw new Refusal('no-person', `line ${line}: a total is not a resident: remove the row`, { line })
     const unspaced = person.replaceAll(' ', '').replace(/^0+(?=\d+$)/, '')
     const before = lines.get(unspaced)
     if (before !== undefined)

@@ -150,7 +150,8 @@ export function gatherDoubts<Options extends ListAnswers>(
 
 /** The person learns at once what only a change of the file can end, if the proposed columns are right. */
 function withLast(first: Refusal, last: Refusal | undefined): Refusal {
-  if (!last || !['total-differs', 'other-currency', 'other-unit', 'bad-row', 'no-header'].includes(last.code)) return first
+  if (!last || !['total-differs', 'other-currency', 'other-unit', 'bad-row', 'no-header'].includes(last.code))
+    return first
   return new Refusal(first.code, `${last.message};\n${first.message}`, first.details, {
     remedies: first.remedies,
     cause: first,

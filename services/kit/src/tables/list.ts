@@ -183,7 +183,7 @@ export function openList<Column extends string>(
     settled: read,
     statuses: spec.readsStatuses ? { read, hasOnlyRemarks: spec.readsStatuses === 'of gifts' } : undefined,
     markRow: (fields, line) =>
-      body.readExtent().loose.includes(line)
+      accountPlace !== -1 && body.readExtent().loose.includes(line)
         ? { column: '(loose)', value: `${line}` }
         : spec.markRow?.(toRow(fields, line), header),
   }
@@ -254,7 +254,7 @@ export function openList<Column extends string>(
       }
     })
     refuse()
-    if (checksTotals()) reading.requireTotals(layout.currency)
+    if (!onDoubt && checksTotals()) reading.requireTotals(layout.currency)
     if (options.isTrial) return
     if (counted === 0 && !spec.mayBeEmpty) throw new Refusal('no-rows', `all ${spec.noun} are left out: let some count`)
     const keptNow = options.kept && reading.listKept(openKept(entries))

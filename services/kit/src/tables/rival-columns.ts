@@ -142,16 +142,17 @@ function watchChoice(header: string): Watch {
   }
 }
 
-/** Watches for a column that only some rows fill, with such a cell among them. */
-function watchPart(role: Rival['role'], fits: (text: string) => boolean): Watch {
-  let [hasEmpty, isFound] = [false, false]
+/** Watches for a column that only some rows fill, with such a cell among them. Notes stand in at most half of the rows. */
+function watchPart(role: 'receipt' | 'note', fits: (text: string) => boolean): Watch {
+  let [empty, filled, isFound] = [0, 0, false]
   return {
     role,
     see(text) {
-      if (text === '') hasEmpty = true
-      else isFound ||= fits(text)
+      if (text === '') return void empty++
+      filled++
+      isFound ||= fits(text)
     },
-    isRival: () => hasEmpty && isFound,
+    isRival: () => isFound && empty >= (role === 'note' ? filled : 1),
   }
 }
 
@@ -162,10 +163,23 @@ const HASH = /^0x[\da-f]{64}$/i
 export const hasEntry = (text: string): boolean =>
   text !== '' && !isPlaceholder(text) && !isNo(text) && !/^\D{0,4}0[0.,]*\D{0,4}$/.test(latinDigits(text))
 
+const namesTrait = headerWith(
+  'status, occupation, nickname, organisation, organization, team, school, address, contact, link, url, website, signature, message',
+)
+
 /** Watches a column for what some rows alone may say, in whichever language. */
 function watchEntries(header: string): Watch | null {
   if (namesPayment(header)) return watchPart('receipt', text => DATE.test(text) || HASH.test(text))
-  const isKnown = [namesText, namesCount, namesOtherNumber, namesMoney, isAboutRelative, namesOtherMark, namesAccount]
+  const isKnown = [
+    namesTrait,
+    namesText,
+    namesCount,
+    namesOtherNumber,
+    namesMoney,
+    isAboutRelative,
+    namesOtherMark,
+    namesAccount,
+  ]
   if (header.trim() === '' || isKnown.some(names => names(header))) return null
   return watchPart('note', text => DATE.test(text) || (/\p{L}/u.test(text) && !ADDRESS.test(text)))
 }

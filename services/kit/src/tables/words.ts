@@ -30,7 +30,9 @@ function toDigit(digit: string): string {
  */
 export function plainDigits(text: string): string {
   const digits = /^[ -~]*$/.test(text) ? text : latinDigits(text).replace(/[^\P{Nd}0-9]/gu, toDigit)
-  return digits.includes(',') ? digits.replace(/(?<![\d,.])[1-9]\d?(,\d\d)+,\d{3}(?![\d,])/, all => all.replaceAll(',', '')) : digits
+  return digits.includes(',')
+    ? digits.replace(/(?<![\d,.])[1-9]\d?(,\d\d)+,\d{3}(?![\d,])/, all => all.replaceAll(',', ''))
+    : digits
 }
 
 /** Makes words comparable: small letters without accents, vowel marks or signs, and one blank between words. */

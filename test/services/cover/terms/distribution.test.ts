@@ -138,7 +138,7 @@ describe('A list of households', () => {
   const refused: [string, string, RegExp][] = [
     ['a household twice', `account,weight\n${a},1\n${b},1\n${a.toUpperCase()},2\n`, /line 4: .* is also on line 2/],
     ['a typing error', 'account,weight\n0x52908400098527886E0F7030069857D2E4169Ee7,1\n', /line 2: .*checksum is wrong/],
-    ['a name for an account', `account,weight\n${a},1\nTotal,1\n`, /line 3: "Total" is no account/],
+    ['a name for an account', `account,weight\n${a},1\nBen,1\n`, /line 3: "Ben" is no account/],
     ['an empty account', `account,weight\n,1\n`, /line 2: the account is empty/],
     ['a weight of nothing', `account,weight\n${a},0\n`, /line 2: the weight "0" is no number above zero/],
     ['a weight below nothing', `account,weight\n${a},-1\n`, /line 2: the weight "-1"/],

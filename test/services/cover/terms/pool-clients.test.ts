@@ -157,7 +157,8 @@ describe('a table of members', () => {
       [a, 1_250_500_000n],
       [b, 80_000_000n],
     ]
-    expect(read(`account,sum_insured\n${a.toLowerCase()},"1,250.5"\n${b},80 nxUSD\n`)).to.deep.equal(expected)
+    expect(() => read(`account,amount\n${a.toLowerCase()},5`)).to.throw('line 2: the address has no checksum')
+    expect(read(`account,sum_insured\n${a},"1,250.5"\n${b},80 nxUSD\n`)).to.deep.equal(expected)
     expect(read(`Members 2027\n\nName;Wallet;Amount\r\nA;${a};1.250,50\r\nB;${b};80\r\n`)).to.deep.equal(expected)
     expect(read(`account,Sum insured (nxUSD)\n${a},1250.5\n${b},80\n`)).to.deep.equal(expected)
     expect(read(`account\n${a}\n`, 5n)).to.deep.equal([[a, 5n]])
