@@ -1,8 +1,9 @@
 /** Holds a row whose person an officer corrected in an earlier upload, if the row has changed so that the correction no longer fits. */
 import { isDeepStrictEqual } from 'node:util'
 import { personKey } from '../../formats/same-person.ts'
-import { scopedId } from '../register/identity.ts'
+import { isOtherName, scopedId } from '../register/identity.ts'
 import { type Column, wordOf } from './columns.ts'
+import { readId } from './fingerprints.ts'
 import { clean, isRelease, type Table, type TableChoices, type TableRow } from './people-table.ts'
 import type { Problem } from './problem.ts'
 import { findUnmatched, type RowChange } from './row-changes.ts'
@@ -24,9 +25,16 @@ export function lostCorrectionFinder(
   if (unmatched.size === 0) return () => undefined
   const typed = Map.groupBy(corrections, ({ row }) => row)
   return given => {
-    const lost = unmatched.get(personKey(scopedId(cooperative, given.cell('person'))))
+    const changes = unmatched.get(personKey(scopedId(cooperative, readId(table, given.cell))))
     const own = typed.get(given.row) ?? []
-    if (!lost || own.some(isRelease)) return undefined
+    if (!changes || own.some(isRelease)) return undefined
+    // Without IDs, a mistyped number can be that of somebody else in the list. A later correction of a column replaces an earlier one.
+    const lost = new Map(
+      changes
+        .filter(({ listed }) => !isOtherName(listed?.name ?? '', given.cell('name')))
+        .flatMap(({ cells }) => cells.map(({ column, value }) => [column, value] as const)),
+    )
+    lost.delete('status')
     const row = { ...given, held: null }
     const differs = ([column, value]: [Column, string]) => {
       if (own.some(one => one.column === column) || (column === 'amount' && amount !== undefined)) return false

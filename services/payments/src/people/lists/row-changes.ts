@@ -1,14 +1,13 @@
-/** What officers made of the rows of uploaded lists. A row that comes again as it was gets the same changes. */
+/** What officers made of the rows of uploaded lists. A row that comes again, in any spelling, gets the same changes. */
 
-import { hash } from 'node:crypto'
 import { formatLines } from '@nexus/kit/tables/bad-rows'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { personKey, plainText } from '../../formats/same-person.ts'
 import { personal } from '../../store/encryption/personal.ts'
 import { readScope, scopedId } from '../register/identity.ts'
-import type { Column } from './columns.ts'
-import { type Correction, isRelease, release, type Table, type TableChoices, type TableRow } from './people-table.ts'
+import { lacksIds, phoneKey, readId, rowFinder, takeFingerprints } from './fingerprints.ts'
+import { type Correction, clean, isRelease, release, type Table, type TableChoices } from './people-table.ts'
 
 export interface RowChange {
   /** Stands for the row as its file had it, wherever it stood. */
@@ -17,6 +16,8 @@ export interface RowChange {
   isLeftOut: boolean
   /** Whose row it was, as `personKey` spells it. An earlier release's bridge does not say. */
   person?: string
+  /** In a list without IDs: the ID and the name that the row had before it was corrected. */
+  listed?: { person: string; name: string }
 }
 
 export interface ListChanges {
@@ -32,33 +33,7 @@ export interface ChangeScope {
   cooperative?: string | undefined
 }
 
-const COMPARED = ['person', 'name', 'phone', 'account', 'amount', 'place', 'nationalId'] as const
-
 const keyOf = ({ purpose = '', cooperative }: ChangeScope) => [plainText(purpose), readScope(scopedId(cooperative, ''))]
-
-/** Ledgers hold hashes of this form, so it must never change. It is shown to nobody. */
-const toHashed = (said: TableRow['said']): string =>
-  said
-    .map(
-      ({ column, text }) =>
-        `"${column.length > 40 ? `${column.slice(0, 40)}…` : column}" ${text ? `says "${text}"` : 'is empty'}`,
-    )
-    .sort()
-    .join(', ')
-
-/** By row. Equal rows are told apart by their order and their number, so that leaving out a copy never leaves out the only one. */
-function takeFingerprints(table: Table): Map<number, string> {
-  const equal = new Map<string, number[]>()
-  table.eachOriginalRow(({ row, cell, said }) => {
-    const key = hash('sha256', JSON.stringify([...COMPARED.map(cell), toHashed(said)]), 'base64')
-    const rows = equal.get(key)
-    if (rows) rows.push(row)
-    else equal.set(key, [row])
-  })
-  return new Map(
-    [...equal].flatMap(([key, rows]) => rows.map((row, n) => [row, `${key} ${n + 1}/${rows.length}`] as const)),
-  )
-}
 
 /** Returns the kept changes, oldest first. Those that an approver has refused are not among them. */
 export const readRowChanges = (store: Store, scope: ChangeScope): RowChange[] =>
@@ -73,29 +48,47 @@ export const readRowChanges = (store: Store, scope: ChangeScope): RowChange[] =>
 /** The changes for those rows of a table that are as they were. */
 export function carryChanges(table: Table, kept: readonly RowChange[]): ListChanges {
   const changes: { corrections: Correction[]; leftOut: number[] } = { corrections: [], leftOut: [] }
-  if (kept.length === 0) return changes
-  const byFingerprint = new Map(kept.map(one => [one.fingerprint, one]))
-  for (const [row, fingerprint] of takeFingerprints(table)) {
-    const { cells = [], isLeftOut } = byFingerprint.get(fingerprint) ?? {}
-    changes.corrections.push(...cells.map(cell => ({ ...cell, row })))
-    if (isLeftOut) changes.leftOut.push(row)
+  // A row can have two: one under the fingerprint of an earlier release, and a later release by command.
+  for (const [row, own] of Map.groupBy(kept, rowFinder(table, kept))) {
+    if (row === undefined) continue
+    const cells = new Map(own.flatMap(one => one.cells).map(cell => [cell.column, cell]))
+    changes.corrections.push(...cells.values().map(cell => ({ ...cell, row })))
+    if (own.at(-1)?.isLeftOut) changes.leftOut.push(row)
   }
+  changes.corrections.sort((a, b) => a.row - b.row)
+  changes.leftOut.sort((a, b) => a - b)
   return changes
 }
 
-/** Returns the corrections that fit no row of a table, by their person. A later one of a column replaces an earlier one. */
-export function findUnmatched(table: Table, kept: readonly RowChange[]): Map<string, Map<Column, string>> {
-  const unmatched = new Map<string, Map<Column, string>>()
+/** Returns the corrections that fit no row of a table, by their person, oldest first. */
+export function findUnmatched(table: Table, kept: readonly RowChange[]): Map<string, RowChange[]> {
   const corrected = kept.filter(({ cells }) => cells.some(({ column }) => column !== 'status'))
-  if (corrected.length === 0) return unmatched
-  const present = new Set(takeFingerprints(table).values())
-  for (const { fingerprint, person = '', cells } of corrected) {
-    if (present.has(fingerprint)) continue
-    const own = unmatched.get(person) ?? new Map<Column, string>()
-    unmatched.set(person, own)
-    for (const { column, value } of cells) if (column !== 'status') own.set(column, value)
-  }
-  return unmatched
+  const findRow = rowFinder(table, corrected)
+  return Map.groupBy(
+    corrected.filter(one => findRow(one) === undefined),
+    ({ listed, person = '' }) => listed?.person ?? person,
+  )
+}
+
+/** Returns the other numbers of each row whose number is corrected: that of the file, and that of an earlier correction. */
+export function findFormerNumbers(
+  table: Table,
+  corrections: readonly Correction[],
+  kept: readonly RowChange[],
+): Map<number, string[]> {
+  const isNumber = ({ column }: Correction) => column === 'phone' || column === 'account'
+  const columns = new Map(corrections.filter(isNumber).map(({ row, column }) => [row, column]))
+  const former = new Map<number, string[]>()
+  if (columns.size === 0) return former
+  const carried = Map.groupBy(carryChanges(table, kept).corrections, ({ row }) => row)
+  table.eachOriginalRow(({ row, cell }) => {
+    const column = columns.get(row)
+    if (!column) return
+    const typed = (carried.get(row) ?? []).filter(one => one.column === column).map(one => clean(one.value, column))
+    const numbers = [cell(column), ...typed]
+    former.set(row, column === 'phone' ? numbers.map(text => phoneKey(text, table.template)) : numbers)
+  })
+  return former
 }
 
 export function warnOfCarried({ corrections, leftOut }: ListChanges): ListWarning[] {
@@ -136,9 +129,9 @@ export function listReleasedRows(
 ): ReleasedRow[] {
   const rows = new Set(corrections.filter(isRelease).map(({ row }) => row))
   if (rows.size === 0) return []
-  const fingerprints = takeFingerprints(table)
+  const fingerprints = takeFingerprints(table, rows)
   return people.flatMap(({ row, person }) => {
-    const fingerprint = row !== null && rows.has(row) && fingerprints.get(row)
+    const fingerprint = row !== null && fingerprints.get(row)
     return fingerprint ? { fingerprint, person } : []
   })
 }
@@ -199,19 +192,21 @@ export function keepRowChanges(
     ...keyOf(scope),
   )
   if (kept.length + corrections.length + leftOut.length === 0) return
-  const fingerprints = takeFingerprints(table)
-  const present = new Set(fingerprints.values())
+  const findRow = rowFinder(table, kept)
   const byRow = Map.groupBy(corrections, ({ row }) => row)
   const out = new Set(leftOut)
+  const fingerprints = takeFingerprints(table, out.union(byRow))
   const ids = new Map(people.map(({ row, person }) => [row, person]))
   store.atomically(() => {
-    for (const { fingerprint } of kept.filter(one => present.has(one.fingerprint)))
+    for (const { fingerprint } of kept.filter(one => findRow(one) !== undefined))
       deleteRowChange(store, scope, fingerprint)
     table.eachOriginalRow(({ row, cell }) => {
       const cells = (byRow.get(row) ?? []).map(({ column, value }) => ({ column, value }))
       if (cells.length === 0 && !out.has(row)) return
       const change: RowChange = { fingerprint: fingerprints.get(row) ?? '', cells, isLeftOut: out.has(row) }
-      const id = cells.findLast(({ column }) => column === 'person')?.value ?? cell('person')
+      const listedId = readId(table, cell)
+      if (lacksIds(table)) change.listed = { person: scopedId(scope.cooperative, listedId), name: cell('name') }
+      const id = cells.findLast(({ column }) => column === 'person')?.value ?? listedId
       insertRowChange(store, scope, ids.get(row) ?? scopedId(scope.cooperative, id), change)
     })
   })
