@@ -8,6 +8,7 @@ import type { Problem } from '@nexus/payments/people/lists/problem'
 import { differencesText } from '@nexus/payments/people/register/compare'
 import { hasLogins } from '@nexus/payments/store/approvers'
 import { hasLedger, ledgerKeyFile, openLedger } from '@nexus/payments/store/ledger'
+import { clearedText } from '@nexus/payments/store/owed/held'
 import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
 import { importList, type ListRequest } from '@nexus/payments/transfers/import-list'
 import { hitsWarning } from '@nexus/payments/transfers/screening/hits'
@@ -73,6 +74,7 @@ export async function importFile(given: string, options: ImportOptions): Promise
         problems.length > 0 && `${kindsOf(problems)}: ${problemsFile ? `see ${problemsFile}` : firstOf(problems)}`,
         done.known > 0 && `${people(done.known)} already in the ledger: not paid again`,
         ...describeOwed(done.stillOwed),
+        done.cleared !== undefined && clearedText(done.cleared),
         done.corrected > 0 && `${count(done.corrected, 'payment')} in place of a refused one`,
         done.missing > 0 && `${people(done.missing)} no longer in the file: their earlier payments stay`,
         ...done.waves.map(

@@ -11,7 +11,9 @@ import { keepRowChanges, type ListChanges } from '../people/lists/row-changes.ts
 import { exclude } from '../people/register/exclusions.ts'
 import { scopedId } from '../people/register/identity.ts'
 import { personal, requireEncrypted } from '../store/encryption/personal.ts'
-import { attempt, importOf } from '../store/ledger.ts'
+import { attempt, type Payment } from '../store/ledger.ts'
+import type { Cleared } from '../store/owed/held.ts'
+import { knownPurpose } from '../transfers/import.ts'
 import {
   findEarlierChanges,
   importList,
@@ -52,6 +54,7 @@ export type Answers = Pick<
   | 'retry'
   | 'cooperative'
   | 'rests'
+  | 'confirmed'
 > & {
   corrections: NonNullable<ListRequest['corrections']>
   leftOut: number[]
@@ -211,16 +214,28 @@ export function settleList(store: Store, number: number, reading: UploadContext)
   adoptChanges(store, list, findEarlierChanges(store, toRequest(list, reading)), reading.by, reading.at)
 }
 
-/** As `tryList`, with the other imports that have the same payments. */
+export interface Preview {
+  outcome: ListOutcome
+  /** The other imports that have the same payments. */
+  repeats: Repeat[]
+  /** One page of the payments. */
+  payments: Payment[]
+}
+
+/** As `tryList`, with what the officer checks. @param findPage is given the number of payments, and says which to return */
 export const previewList = (
   store: Store,
   list: List,
   reading: UploadContext,
-): { outcome: ListOutcome; repeats: Repeat[] } =>
+  findPage: (payments: number) => { offset: number; limit: number },
+): Preview =>
   attempt(store, true, () => {
     const outcome = importList(store, toRequest(list, reading))
-    const number = outcome.kind === 'imported' ? outcome.number : null
-    return { outcome, repeats: number === null ? [] : findRepeats(store, number, reading.at) }
+    if (outcome.kind === 'question' || outcome.number === null) return { outcome, repeats: [], payments: [] }
+    const { offset, limit } = findPage(outcome.people)
+    const sql = 'SELECT * FROM payments WHERE import = ? ORDER BY row LIMIT ? OFFSET ?'
+    const payments = store.all<Payment>(sql, outcome.number, limit, offset)
+    return { outcome, repeats: findRepeats(store, outcome.number, reading.at), payments }
   })
 
 /** Whether the file has a person in this row: leaving it out makes one row fewer. */
@@ -292,26 +307,34 @@ function keepExclusions(store: Store, { number, answers }: List, request: ListRe
     })
 }
 
-/** Imports a list, which then waits for an approver. @returns the import's number */
-export function submitList(store: Store, list: List, reading: UploadContext): number {
+/** A list with nobody to pay makes no import, and can still clear a debt. */
+export type Submitted = { number: number; cleared: Cleared | undefined } | { number: null; cleared: Cleared }
+
+/** Imports a list, which then waits for an approver. @throws NexusError `nobody-to-pay` if that would change nothing */
+export function submitList(store: Store, list: List, reading: UploadContext): Submitted {
   return store.atomically(() => {
     const request = toRequest(list, reading)
     const outcome = importList(store, request)
     if (outcome.kind === 'question') throw inputError('open-question', 'answer the question about this list first')
-    if (outcome.number === null) throw inputError('nobody-to-pay', 'nobody in this list is left to pay')
+    const { cleared } = outcome
+    keepExclusions(store, list, request, knownPurpose(store, outcome.purpose))
+    if (outcome.number === null) {
+      if (!cleared) throw inputError('nobody-to-pay', 'nobody in this list is left to pay')
+      store.run('UPDATE desk_lists SET isOpen = 0 WHERE number = ?', list.number)
+      return { number: null, cleared }
+    }
     keepOrigin(store, outcome.number, {
       list: list.number,
       provider: list.provider,
       editors: [...list.editors, reading.by],
       changes: describeChanges(store, outcome.number, request, outcome.problems),
     })
-    keepExclusions(store, list, request, importOf(store, outcome.number).purpose)
     const scope = { purpose: list.purpose, cooperative: request.cooperative, submitted: outcome.number, at: reading.at }
     // Whom she left out is among the exclusions.
     keepRowChanges(store, scope, originalTable(store, request), { corrections: list.answers.corrections, leftOut: [] })
     // Paying a refused number again is a decision for one import.
     changeList(store, list, { retry: false, rests: undefined }, reading.by, reading.at)
     store.run('UPDATE desk_lists SET import = ?, isOpen = 0 WHERE number = ?', outcome.number, list.number)
-    return outcome.number
+    return { number: outcome.number, cleared }
   })
 }

@@ -60,19 +60,20 @@ export const PAGE_ROWS = 25
 export const submitTo = (href: string, label: string, isCurrent = false): Markup =>
   html`<button formaction="${href}"${isCurrent ? html` aria-current="page"` : nothing}>${label}</button>`
 
-/** Which rows of a long table a request asks for, and the links to the others. */
+/** Which rows of a long table a request asks for, and the links to the others. A second table on a page needs a `parameter` of its own. */
 export function paginate(
   path: string,
   query: URLSearchParams,
   rows: number,
   control: (href: string, label: string) => Markup = linkButton,
+  parameter = 'page',
 ) {
   const last = Math.max(1, Math.ceil(rows / PAGE_ROWS))
-  const page = Math.min(last, Math.max(1, Math.floor(Number(query.get('page'))) || 1))
+  const page = Math.min(last, Math.max(1, Math.floor(Number(query.get(parameter))) || 1))
   const offset = (page - 1) * PAGE_ROWS
   const to = (other: number, label: string) => {
     const changed = new URLSearchParams(query)
-    changed.set('page', `${other}`)
+    changed.set(parameter, `${other}`)
     return other < 1 || other > last ? nothing : control(`${path}?${changed}`, label)
   }
   const shown = `${(offset + 1).toLocaleString('en')}–${Math.min(rows, offset + PAGE_ROWS).toLocaleString('en')} of ${rows.toLocaleString('en')}`

@@ -8,10 +8,10 @@ import { latinText } from '../formats/iso20022/latin.ts'
 import { paymentId } from '../formats/payment-id.ts'
 import { plainText } from '../formats/same-person.ts'
 import { isBank, paysCash, paysVouchers, type Template } from '../formats/template.ts'
-import type { PeopleRead, Person } from '../people/lists/people.ts'
+import type { Person } from '../people/lists/people.ts'
 import type { Problem } from '../people/lists/problem.ts'
 import { keepRemarks } from '../people/lists/remarks.ts'
-import { corrects, keepSource, type ListSource } from '../people/lists/source.ts'
+import { corrects, keepSource, readSource } from '../people/lists/source.ts'
 import { compareWithRegister, type Differences, differencesText } from '../people/register/compare.ts'
 import { carryHits } from '../people/sanctions/earlier-hits.ts'
 import { requireOwnDrafts } from '../store/agent-drafts.ts'
@@ -20,18 +20,17 @@ import { noteImportClock } from '../store/calendar.ts'
 import { ALIASES, aliasesOf } from '../store/earlier-payments.ts'
 import { personal } from '../store/encryption/personal.ts'
 import { eachPayment, type ImportRow, importOf } from '../store/ledger.ts'
-import { keepHeld } from '../store/owed/held.ts'
+import { type Cleared, keepHeld } from '../store/owed/held.ts'
 import { keepWaves, planWaves, type Wave, wavesOf } from '../store/waves.ts'
 import { findListed, planPayments } from './plan-payments.ts'
+import type { NewList } from './recognise.ts'
 import { requireNotErased } from './records.ts'
 
-export interface ImportRequest extends PeopleRead {
-  template: Template
+export interface ImportRequest extends NewList {
   /** The purpose of the payment, such as "Flood 2026". Nobody gets two payments of one purpose. */
   purpose: string
   /** Whether somebody said so, or it was only taken from the name of the file. */
   isPurposeGiven: boolean
-  file: string
   by: string
   at: string
   /** Pay also those again who were refused and whose number is the same. */
@@ -42,11 +41,6 @@ export interface ImportRequest extends PeopleRead {
   firstDay?: string | undefined
   /** Whether `by` is an AI agent. */
   isAgent?: boolean
-  source?: ListSource
-  /** IDs whose number is right, although another ID has it. */
-  confirmed?: readonly string[] | undefined
-  /** The upload on the web page that it comes from. */
-  list?: number | undefined
 }
 
 /** A database in another place answers slowly, so it gets many rows in one statement. */
@@ -74,6 +68,8 @@ export interface Imported {
   dropped?: number
   /** Imports of other people that wait for the same purpose, and stay. Absent if there are none. */
   beside?: number[]
+  /** Absent if no debt has left the list. */
+  cleared?: Cleared
   /** Absent if no known person has changed. */
   differences?: Differences
   problems: Problem[]
@@ -133,13 +129,15 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
       number: number ?? earlier.at(-1) ?? null,
       earlier,
       isWhole,
+      replaced: waiting.map(one => one.number),
+      planned,
       ids: () => request.ids,
     }
-    for (const one of waiting) store.run('DELETE FROM held_rows WHERE import = ?', one.number)
-    keepHeld(store, list, [...plan.held, ...strangers])
+    const cleared = keepHeld(store, list, [...plan.held, ...strangers])
+    if (cleared) result.cleared = cleared
     if (number === null) return
     if (request.source) keepSource(store, number, request.source)
-    keepRemarks(store, number, request.remarks ?? [])
+    keepRemarks(store, number, [...plan.remarks, ...(request.remarks ?? [])])
   }
   /** Made when it is needed: a long list must fit into memory. */
   const toPayment = (person: Person): Planned => {
@@ -295,12 +293,23 @@ const withoutAccents = (text: string): string =>
     .normalize('NFD')
     .replace(/[\u0300-\u036f]/g, '')
 
+/** Returns the imports that may be of another payout, although nobody has named a new purpose. */
+function listOtherLists(store: Store, { file, source }: ImportRequest, purpose: string): ImportRow[] {
+  const all = store.all<ImportRow>('SELECT * FROM imports ORDER BY number')
+  const own = all.filter(one => one.purpose === purpose)
+  if (own.length === 0) return all
+  if (!source?.sheet) return []
+  const ofFile = own.filter(one => one.file === file && !one.isReplaced && readSource(store, one.number))
+  return ofFile.some(({ number }) => readSource(store, number)?.sheet === source.sheet) ? [] : ofFile
+}
+
 /**
- * A corrected spreadsheet often has a new name, and would count as another payout to the same people. Somebody must say which it is.
+ * A corrected spreadsheet often has a new name, and would count as another payout to the same people. Next month's sheet has the name of
+ * its workbook, and would count as the same payout. Somebody must say which it is.
  */
-function refuseOtherPurpose(store: Store, { people, isPurposeGiven }: ImportRequest, purpose: string): void {
-  if (isPurposeGiven || store.get('SELECT number FROM imports WHERE purpose = ?', purpose)) return
-  const found = findListed(store, store.all<ImportRow>('SELECT * FROM imports ORDER BY number'), people)
+function refuseOtherPurpose(store: Store, request: ImportRequest, purpose: string): void {
+  if (request.isPurposeGiven) return
+  const found = findListed(store, listOtherLists(store, request, purpose), request.people)
   if (!found) return
   const { count, first } = found
   throw refusal(

@@ -1,18 +1,27 @@
 import type { Remedy } from '@nexus/kit/remedies'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
-import { personKey, plainText, retypedKey, targetKey } from '../formats/same-person.ts'
+import { personKey, phoneId, plainText, retypedKey, targetKey } from '../formats/same-person.ts'
 import { indexByKey } from '../people/lists/key-index.ts'
-import type { PeopleRead, Person } from '../people/lists/people.ts'
+import type { Person } from '../people/lists/people.ts'
 import type { Problem } from '../people/lists/problem.ts'
+import type { Remark } from '../people/lists/remarks.ts'
+import type { Listed } from '../people/register/compare.ts'
 import { isOtherName, isScoped, memberId, OWN_IDS, readScope, STRANGER } from '../people/register/identity.ts'
 import { eachPayment, type ImportRow, type Payment } from '../store/ledger.ts'
 import type { HeldRow } from '../store/owed/held.ts'
 import { countRest, findParts, type PartPayment } from '../store/owed/parts.ts'
 import { refusalCause } from './connections/failure.ts'
-
-type Earlier = Pick<Payment, 'id' | 'import' | 'row' | 'person' | 'destination' | 'bank' | 'amount' | 'state'>
-const COLUMNS = 'id, import, row, person, destination, bank, amount, state'
+import {
+  confirmationFinder,
+  describeNamesake,
+  EARLIER_COLUMNS,
+  type Earlier,
+  isNumberId,
+  lacksId,
+  type NewList,
+  recognise,
+} from './recognise.ts'
 
 /** The place of the first person with each ID and each number. The ledger is read past them page by page: both would not fit into memory. */
 const indexPeople = (people: readonly Person[]) => ({
@@ -21,7 +30,7 @@ const indexPeople = (people: readonly Person[]) => ({
 })
 
 export interface Plan {
-  planned: Person[]
+  planned: Listed[]
   /** The refused payment that a row replaces. */
   replaced: Map<number, string>
   known: number
@@ -35,13 +44,15 @@ export interface Plan {
   held: HeldRow[]
   /** The imports that have people of this list. */
   earlier: Set<number>
+  /** Tells the approver of the namesakes whom an officer has confirmed. */
+  remarks: Remark[]
 }
 
 /** INV-PAY-1: who of a list gets a new payment, beside the other imports of the same purpose. */
 export function planPayments(
   store: Store,
   imports: readonly ImportRow[],
-  request: PeopleRead & { template: { currency: string }; retry: boolean; rests?: boolean | undefined },
+  request: NewList & { retry: boolean; rests?: boolean | undefined },
 ): Plan {
   const { people, template, retry } = request
   const plan: Plan = {
@@ -54,6 +65,7 @@ export function planPayments(
     completed: new Map(),
     held: request.held ?? [],
     earlier: new Set(),
+    remarks: [],
   }
   if (imports.length === 0) return { ...plan, planned: people }
   const parts = findParts(store)
@@ -79,52 +91,81 @@ export function planPayments(
   const leftToEscrow = new Set(
     store.all<{ payment: string }>('SELECT payment FROM cash_left_to_escrow').map(row => row.payment),
   )
-  for (const { number, currency } of imports)
-    for (const payment of eachPayment(store, number, { columns: COLUMNS })) {
-      const [key, target] = [personKey(payment.person), targetKey(payment.destination, payment.bank)]
-      const [place, owner] = [byPerson(key), byTarget(target)]
-      const person = people[place]
-      const part = parts.get(payment.id)
-      const isRefused = payment.state === 'refused' && !leftToEscrow.has(payment.id) && !part
-      // Rows of two lists can share an ID. After a refusal, and at one cash cell, a name that has a word in common is a correction.
-      const isCash = payment.destination.startsWith('cash at ')
-      const isStranger =
-        person &&
-        (owner !== place || isCash) &&
-        isOtherPerson(store, payment, person.name, isRefused || owner === place)
-      const twin = (person && !isStranger) || isRefused ? -1 : findTwin(payment)
-      for (const other of isRefused ? [] : [twin, owner])
-        if (other >= 0 && other !== place) taken.set(other, `row ${payment.row} of import ${number}`)
-      if (isStranger) {
-        strangers.set(place, payment.state === 'imported' ? 'duplicate' : 'changed after approval')
-        continue
-      }
-      if (!person && isRefused && hasName(store, payment, people[owner])) aliases.set(owner, payment)
-      if (!scopes.has(readScope(key))) {
-        byMember ??= indexByKey(people, one => memberId(one.person))
-        const member = byMember(memberId(key))
-        if (hasName(store, payment, people[member])) aliases.set(member, payment)
-      }
-      if (person) plan.earlier.add(number)
-      if (person && part && countRest(part) > 0n) rests.set(place, part)
-      if (completing.has(payment.id)) continue
-      if (!person) unlisted.set(key, !isRefused || unlisted.get(key) === true)
-      else if (leftToEscrow.has(payment.id))
-        changes[place] = 'this voucher was left to the escrow: pay it with `nexus fiat`'
-      else if (isRefused)
-        refusals.set(place, {
-          id: payment.id,
-          isUncorrected: targetKey(person.to, person.bank) === target && !correctsAmount(store, payment, person),
-        })
-      else changes[place] ??= describeChange(payment, currency, person, template.currency)
+  const currencies = new Map(imports.map(({ number, currency }) => [number, currency]))
+  const wasRefused = ({ id, state }: Earlier) => state === 'refused' && !leftToEscrow.has(id) && !parts.has(id)
+  function compare(payment: Earlier, key: string, place: number): void {
+    const { import: number } = payment
+    const target = targetKey(payment.destination, payment.bank)
+    const owner = byTarget(target)
+    const person = people[place]
+    const part = parts.get(payment.id)
+    const isRefused = wasRefused(payment)
+    // Rows of two lists can share an ID. After a refusal, and at one cash cell, a name that has a word in common is a correction.
+    const isCash = payment.destination.startsWith('cash at ')
+    const isStranger =
+      person && (owner !== place || isCash) && isOtherPerson(store, payment, person.name, isRefused || owner === place)
+    const twin = (person && !isStranger) || isRefused ? -1 : findTwin(payment)
+    for (const other of isRefused ? [] : [twin, owner])
+      if (other >= 0 && other !== place) taken.set(other, `row ${payment.row} of import ${number}`)
+    if (isStranger) {
+      strangers.set(place, payment.state === 'imported' ? 'duplicate' : 'changed after approval')
+      return
     }
-  plan.held = plan.held.filter(({ person }) => !unlisted.has(personKey(person)))
+    if (!person && isRefused && hasName(store, payment, people[owner])) aliases.set(owner, payment)
+    if (!scopes.has(readScope(key))) {
+      byMember ??= indexByKey(people, one => memberId(one.person))
+      const member = byMember(memberId(key))
+      if (hasName(store, payment, people[member])) aliases.set(member, payment)
+    }
+    if (person) plan.earlier.add(number)
+    if (person && part && countRest(part) > 0n) rests.set(place, part)
+    if (completing.has(payment.id)) return
+    if (!person) unlisted.set(key, !isRefused || unlisted.get(key) === true)
+    else if (leftToEscrow.has(payment.id))
+      changes[place] = 'this voucher was left to the escrow: pay it with `nexus fiat`'
+    else if (isRefused)
+      refusals.set(place, {
+        id: payment.id,
+        isUncorrected: targetKey(person.to, person.bank) === target && !correctsAmount(store, payment, person),
+      })
+    else changes[place] ??= describeChange(payment, currencies.get(number) ?? '', person, template.currency)
+  }
+  const lacksIds = people.some(lacksId)
+  let hadNoIds = false
+  const hasPayment = new Uint8Array(people.length)
+  const absent: Earlier[] = []
+  for (const { number } of imports)
+    for (const payment of eachPayment(store, number, { columns: EARLIER_COLUMNS })) {
+      const key = personKey(payment.person)
+      const place = byPerson(key)
+      const isByNumber = place < 0 && isNumberId(key)
+      hadNoIds ||= isByNumber
+      if (place >= 0) hasPayment[place] = 1
+      if (isByNumber && lacksIds) absent.push(payment)
+      else compare(payment, key, place)
+    }
+  const hasOwnPayment = (place: number) => hasPayment[place] === 1
+  const comparison = { imports, absent, shared: plan.earlier, hasOwnPayment, isRefused: wasRefused, byPerson, byTarget }
+  const recognised = lacksIds || hadNoIds ? recognise(store, request, comparison) : undefined
+  /** By a person's place: the ID that she got from an earlier number. */
+  const earlierIds = new Map<number, string>()
+  for (const payment of absent) {
+    const place = recognised?.places.get(payment.person) ?? -1
+    if (place >= 0 && !hasOwnPayment(place)) earlierIds.set(place, payment.person)
+    compare(payment, personKey(payment.person), place)
+  }
+  const paidNumbers = new Set(plan.held.length === 0 ? [] : absent.map(({ destination }) => phoneId(destination)))
+  plan.held = plan.held.filter(({ person }) => !unlisted.has(personKey(person)) && !paidNumbers.has(memberId(person)))
+  const isConfirmed = confirmationFinder(request)
   if (unlisted.size > 0) for (const id of request.ids) unlisted.delete(personKey(id))
   const gone = new Set(unlisted.entries().flatMap(([key, stands]) => (stands ? [retypedKey(key)] : [])))
   for (const key of unlisted.keys()) if (scopes.size === 0 || scopes.has(readScope(key))) plan.missing++
-  for (const person of people) {
-    const { row } = person
-    const place = byPerson(personKey(person.person))
+  for (const listed of people) {
+    const { row } = listed
+    const place = byPerson(personKey(listed.person))
+    const earlierId = earlierIds.get(place)
+    const person: Listed = earlierId ? { ...listed, person: earlierId, listedId: listed.person } : listed
+    const namesake = recognised?.namesakes.get(place)
     const [change, refused] = [changes[place], refusals.get(place)]
     const other = taken.get(byTarget(targetKey(person.to, person.bank)))
     const rest = rests.get(place)
@@ -154,12 +195,17 @@ export function planPayments(
       const problem =
         'this ID looks like a retyped form of an ID that already has a payment and is no longer in the list: correct the ID, or list both people'
       plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
-    } else if (refused?.isUncorrected && !retry) {
+    } else if (namesake && !isConfirmed(listed)) plan.problems.push(describeNamesake(listed, namesake))
+    else if (refused?.isUncorrected && !retry) {
       plan.known++
       plan.stillOwed.refused++
     } else {
       plan.planned.push(person)
       if (refused) plan.replaced.set(row, refused.id)
+      if (namesake) {
+        const text = `an officer confirmed that this is not the person in row ${namesake.row} of import ${namesake.import}`
+        plan.remarks.push({ row, text, isHeld: false })
+      }
     }
   }
   return plan

@@ -7,10 +7,11 @@ import { moneyText } from '../../formats/currency.ts'
 import { type Column, columnsOf, targetColumn, wordOf } from '../../people/lists/columns.ts'
 import type { Problem } from '../../people/lists/problem.ts'
 import { differencesText } from '../../people/register/compare.ts'
-import { importOf } from '../../store/ledger.ts'
+import { memberId } from '../../people/register/identity.ts'
+import { importOf, type Payment } from '../../store/ledger.ts'
+import { clearedText } from '../../store/owed/held.ts'
 import type { ListImported } from '../../transfers/import-list.ts'
 import { checkLimits } from '../../transfers/limits.ts'
-import type { Repeat } from '../../transfers/repeats.ts'
 import { screenImport } from '../../transfers/screening/screen-import.ts'
 import { button, hidden } from '../forms.ts'
 import type { Page } from '../layout.ts'
@@ -23,6 +24,7 @@ import {
   hasRow,
   type List,
   listVersion,
+  type Preview,
   previewList,
   readList,
   requireProvider,
@@ -37,6 +39,7 @@ import {
   card,
   count,
   figures,
+  linkButton,
   note,
   PAGE_ROWS,
   paginate,
@@ -48,15 +51,8 @@ import {
 } from '../parts.ts'
 import { describeFailure, type Outcome, type Routes, readNumber, type Visit } from '../routes.ts'
 import { findingList, repeatNotice } from './import-frame.ts'
-import {
-  cellInput,
-  changesCard,
-  discardForm,
-  readCellChanges,
-  readRowChange,
-  releaseInput,
-  withoutChanges,
-} from './list-changes.ts'
+import { cellInput, changesCard, discardForm, readRowChange, releaseInput, withoutChanges } from './list-changes.ts'
+import { confirmInput, readEdits } from './list-confirmations.ts'
 import { questionCard, readAnswer } from './list-questions.ts'
 
 const CORRECTIONS_FORM = 'corrections'
@@ -64,21 +60,29 @@ const CORRECTIONS_FORM = 'corrections'
 const reading = ({ settings, user, at }: Visit) => ({ settings, by: user.name, at })
 const openList = ({ store, id }: Visit): List => readList(store, readNumber(id))
 
+const isConfirmable = ({ remedies = [] }: Problem): boolean => remedies.some(({ name }) => name === 'confirmId')
+
+/** The box beside a row confirms its ID, so that remedy needs no words. */
+const problemText = ({ problem, remedies }: Problem): string =>
+  deskText(problemAdvice({ problem, remedies: remedies?.filter(({ name }) => name !== 'confirmId') }))
+
 function problemsCard({ forms, query, settings }: Visit, list: List, { problems, fixes }: ListImported): Content {
   const path = `/lists/${list.number}`
   const { offset, links } = paginate(path, query, problems.length)
   const byRow = new Map(fixes.map(fix => [fix.row, fix]))
   const target = targetColumn(requireProvider(settings, list.provider).template)
-  const correction = ({ row, kind }: Problem) => {
+  const correction = (problem: Problem) => {
+    const { row, kind } = problem
     const fix = byRow.get(row)
     if (!fix?.column) return ''
     if (fix.column === 'status') return releaseInput(forms, row, fix.value)
     // Either the ID or the number of a duplicate can be the wrong one.
     const columns: Column[] = kind === 'duplicate' ? ['person', target] : [fix.column]
-    return columns.map(column => [
+    const inputs = columns.map(column => [
       html`<small aria-hidden="true">${capital(wordOf(column))}</small>`,
       cellInput(row, column, column === fix.column ? fix.value : (fix.cells[column] ?? '')),
     ])
+    return [inputs, when(isConfirmable(problem), () => confirmInput(forms, row, fix.value, 'It is another person'))]
   }
   const rows = table<Problem>(
     'Problems',
@@ -88,7 +92,7 @@ function problemsCard({ forms, query, settings }: Visit, list: List, { problems,
         kind: 'lead',
         cell: ({ row }) => html`${text(byRow.get(row)?.name ?? '')} <small>Row ${row}</small>`,
       },
-      { title: 'Problem', kind: 'wide', cell: one => text(deskText(problemAdvice(one))) },
+      { title: 'Problem', kind: 'wide', cell: one => text(problemText(one)) },
       { title: 'Correction', kind: 'wide', cell: correction },
       {
         title: 'Or drop it',
@@ -117,6 +121,27 @@ function problemsCard({ forms, query, settings }: Visit, list: List, { problems,
   )
 }
 
+const pagePayments = ({ query }: Visit, list: List, payments: number) =>
+  paginate(`/lists/${list.number}`, query, payments, linkButton, 'rows')
+
+function paymentsCard(visit: Visit, list: List, outcome: ListImported, payments: readonly Payment[]): Content {
+  const { currency } = requireProvider(visit.settings, list.provider).template
+  const rows = table<Payment>(
+    'Rows to pay',
+    [
+      {
+        title: 'Person',
+        kind: 'lead',
+        cell: one => html`${text(one.name || memberId(one.person))} <small>Row ${one.row}</small>`,
+      },
+      { title: 'Paid to', kind: 'wide', cell: ({ destination }) => text(destination) },
+      { title: 'Amount', kind: 'side', cell: ({ amount }) => moneyText(BigInt(amount), currency) },
+    ],
+    payments,
+  )
+  return card('Rows to pay', [rows, pagePayments(visit, list, outcome.people).links])
+}
+
 const frame = (list: List, ...content: Content[]): Page => ({
   title: list.purpose,
   about: html`${text(list.file)}, through ${text(list.provider)}`,
@@ -130,7 +155,8 @@ const frame = (list: List, ...content: Content[]): Page => ({
 
 /** Below problems, it sends their form, so that nothing typed there is lost. */
 function submitButton({ forms }: Visit, list: List, outcome: ListImported): Content {
-  const [action, label] = [`/lists/${list.number}/submit`, `Submit ${people(outcome.people)} for approval`]
+  const action = `/lists/${list.number}/submit`
+  const label = outcome.people === 0 ? 'Clear the debt' : `Submit ${people(outcome.people)} for approval`
   if (outcome.problems.length === 0) return forms.form(action, hidden('seen', listVersion(list)), button(label, true))
   return html`<button class="main" form="${CORRECTIONS_FORM}" formaction="${action}">${label}</button>`
 }
@@ -152,8 +178,8 @@ const owedNotes = ({ refused = 0, inPart = 0 } = {}): Content => [
   when(inPart, () => note(`Still owed a rest: ${people(inPart)}. Upload the list again, and tick "Pay the rests".`)),
 ]
 
-function summary(visit: Visit, list: List, outcome: ListImported, repeats: readonly Repeat[]): Content {
-  const { known, corrected, missing, replaced, waves, problems } = outcome
+function summary(visit: Visit, list: List, outcome: ListImported, { repeats, payments }: Preview): Content {
+  const { cleared, known, corrected, missing, replaced, waves, problems } = outcome
   const { template } = requireProvider(visit.settings, list.provider)
   const { currency } = template
   return [
@@ -169,6 +195,7 @@ function summary(visit: Visit, list: List, outcome: ListImported, repeats: reado
     ),
     outcome.warnings.map(({ message }) => note(`${capital(message)}.`)),
     owedNotes(outcome.stillOwed),
+    cleared ? note(`${clearedText(cleared)} once you submit it.`) : '',
     repeatNotice(repeats, outcome.people),
     unsubmittedNote(visit, list),
     outcome.differences ? note(`${differencesText(outcome.differences)}.`) : '',
@@ -180,7 +207,9 @@ function summary(visit: Visit, list: List, outcome: ListImported, repeats: reado
     when(missing, () => note(`${people(missing)} of this purpose no longer in the list: their earlier payments stay.`)),
     when(replaced.length, () => note(`This replaces import ${replaced.join(', ')}, which nobody has approved.`)),
     when(problems.length, () => problemsCard(visit, list, outcome)),
-    outcome.people === 0 ? quiet('Nobody in this list is left to pay.') : actions(submitButton(visit, list, outcome)),
+    when(outcome.people === 0, () => quiet('Nobody in this list is left to pay.')),
+    when(outcome.people > 0 || cleared, () => actions(submitButton(visit, list, outcome))),
+    when(payments.length, () => paymentsCard(visit, list, outcome, payments)),
     changesCard(visit, list, outcome.columns, [...new Set<Column>([...columnsOf(template), 'name'])], problems),
   ]
 }
@@ -189,8 +218,10 @@ function listPage(visit: Visit): Page {
   const list = openList(visit)
   visit.log('saw', `saw list ${list.number}`)
   try {
-    const { outcome, repeats } = previewList(visit.store, list, reading(visit))
-    if (outcome.kind === 'imported') return frame(list, summary(visit, list, outcome, repeats))
+    const findPage = (payments: number) => ({ offset: pagePayments(visit, list, payments).offset, limit: PAGE_ROWS })
+    const preview = previewList(visit.store, list, reading(visit), findPage)
+    const { outcome } = preview
+    if (outcome.kind === 'imported') return frame(list, summary(visit, list, outcome, preview))
     return frame(list, questionCard(visit, list, outcome.question), discardForm(visit.forms, list))
   } catch (error) {
     return frame(list, note(describeFailure(error).problem), discardForm(visit.forms, list))
@@ -215,7 +246,7 @@ export function applyChange(visit: Visit, list: List, what: string, changes: Par
 
 /** Saves what was typed or ticked beside the problems. @returns null if nothing was */
 function saveCells(visit: Visit, list: List): Outcome | null {
-  const typed = readCellChanges(visit.sent, list)
+  const typed = readEdits(visit.sent, list)
   return typed && applyChange(visit, list, typed.what, typed.changes)
 }
 
@@ -262,11 +293,14 @@ export function addList(routes: Routes): void {
         'outdated',
         'the list was changed on another page, so nothing is submitted: check it, and submit again',
       )
-    const number = store.atomically(() => {
-      const number = submitList(store, list, reading(visit))
-      log('changed', `submitted list ${list.number} as import ${number}`)
-      return number
+    const { number, cleared } = store.atomically(() => {
+      const done = submitList(store, list, reading(visit))
+      if (done.number !== null) log('changed', `submitted list ${list.number} as import ${done.number}`)
+      if (done.cleared) log('changed', `cleared a debt of ${done.cleared.amount} with list ${list.number}`)
+      return done
     })
+    const news = cleared ? ` ${clearedText(cleared)}.` : ''
+    if (number === null) return { to: '/', done: news.trim() }
     // Both checks are made again before money leaves, so a failure here is only news.
     const { connection, template } = requireProvider(settings, list.provider)
     const checks = [
@@ -280,6 +314,6 @@ export function addList(routes: Routes): void {
       } catch (error) {
         failures += ` ${describeFailure(error).problem}`
       }
-    return { to: `/imports/${number}/approve`, done: `Submitted as import ${number}.${failures}` }
+    return { to: `/imports/${number}/approve`, done: `Submitted as import ${number}.${news}${failures}` }
   })
 }

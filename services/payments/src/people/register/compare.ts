@@ -19,6 +19,9 @@ import {
   STRANGER,
 } from './identity.ts'
 
+/** A row that has kept the ID of an earlier number also has `listedId`, which follows from its number now. */
+export type Listed = Person & { listedId?: string }
+
 const DIFFERENCES = ['new', 'same', 'otherNumber', 'otherName', 'otherPerson'] as const
 type Difference = (typeof DIFFERENCES)[number]
 /** How many rows of a list differ from the register in each way. */
@@ -106,7 +109,7 @@ function numberWatcher(people: readonly Person[]) {
  */
 export function compareWithRegister(
   store: Store,
-  people: readonly Person[],
+  people: readonly Listed[],
   {
     purpose,
     list,
@@ -124,12 +127,13 @@ export function compareWithRegister(
   for (const [place, person] of people.entries()) {
     const { row } = person
     const difference = differenceAt(place)
-    const exclusion = findExclusion?.(person)
+    const asListed = person.listedId === undefined ? undefined : { ...person, person: person.listedId }
+    const exclusion = findExclusion?.(person) ?? (asListed && findExclusion?.(asListed))
     differences[difference]++
     if (exclusion) {
       const problem = `left out by ${exclusion.excludedBy} on ${exclusion.excludedAt.slice(0, 10)}: an officer can end that on the page Register`
       held.push({ row, kind: 'left out', problem })
-    } else if (isDeceased(person))
+    } else if (isDeceased(person) || (asListed && isDeceased(asListed)))
       held.push({
         row,
         kind: 'left out',
