@@ -16,6 +16,7 @@ import { policySales, total } from './premiums/sales.ts'
 import type { Buyer, SalesRequest, Started } from './premiums/sales-request.ts'
 import { startSales } from './premiums/start.ts'
 import { findMatch, keepIdentity } from './same-person.ts'
+import { settleRow } from './settled-rows.ts'
 import { isDoubtful, isPending } from './status.ts'
 
 export type PolicyAction = 'correct' | 'top-up' | 'cancel' | 'ask-again'
@@ -90,7 +91,7 @@ export async function correctPolicy(deps: SellerDeps, correction: Correction): P
     place: isMoved ? place : undefined,
     sumAmount: changes.sumAmount ?? (isSettled ? policy.sumAmount : policy.wantedAmount || last.sumAmount),
   }
-  return startOne(deps, {
+  const outcome = await startOne(deps, {
     channel: 'policy',
     cover: isMoved ? await findNewPool(deps, policy, place) : policy.cover,
     buyers: [buyer],
@@ -102,6 +103,11 @@ export async function correctPolicy(deps: SellerDeps, correction: Correction): P
     isSumKept: changes.sumAmount === undefined,
     isByPlace: true,
   })
+  // Her cooperative's list still has the row as it was.
+  const sumAmount = last.totalAmount ?? last.sumAmount
+  if (!isTrial && !('problem' in outcome))
+    settleRow(deps, { person: policy.person, phone: entry.to, sumAmount, cover: policy.cover })
+  return outcome
 }
 
 export interface Cancelled {
@@ -145,6 +151,15 @@ function toRequest(row: Application, by: string, changes: Partial<Buyer>): Sales
     buyer[field] = row[field] || undefined
   const [cover, payer] = [row.cover || undefined, row.payer || undefined]
   return { channel: 'list', cover, buyers: [buyer], consent, by, payer, isByPlace: true }
+}
+
+/** Forgets a row that got no sale. If it was held, the same row of a later list is not held again. */
+export function dismissApplication(deps: SellerDeps, id: string): void {
+  const { store } = deps
+  store.atomically(() => {
+    for (const row of findApplications(store, "id = ? AND status = 'held'", id)) settleRow(deps, row)
+    removeApplication(store, id)
+  })
 }
 
 /** Sells a held row as it was listed. @throws NexusError `not-held` */

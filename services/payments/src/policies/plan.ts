@@ -19,6 +19,7 @@ import type { Sale } from './premiums/sale-types.ts'
 import { isEnded } from './premiums/sales.ts'
 import type { Buyer, SalesRequest } from './premiums/sales-request.ts'
 import type { Objection } from './reasons.ts'
+import { isSettled } from './settled-rows.ts'
 import { boughtAmount, isBought, isDoubtful, isLive, isPending } from './status.ts'
 import { isElsewhere, type Terms } from './terms.ts'
 
@@ -165,9 +166,24 @@ function findReplaced({ request, buyer, cover, terms, own, bought, phoneKey }: C
   })
 }
 
-/** A policy has one sale under way at a time. */
+/** A row that an officer has overruled since is no news when its list comes again. */
 export function planRow(deps: SellerDeps, row: Row): Plan | Objection {
   const found = readCase(deps, row)
+  const plan = planChange(found)
+  const isOutdated = 'problem' in plan && (plan.reason === 'replaced' || plan.reason === 'other-number')
+  if (!isOutdated || row.request.channel !== 'list' || row.buyer.isConfirmed) return plan
+  const sale = found.own.findLast(isLive) ?? found.attempts.at(-1)
+  if (!sale || !isSettled(deps, { ...row.buyer, cover: row.cover })) return plan
+  return {
+    kind: 'known',
+    sale,
+    warning: 'an officer has overruled this row, so her policy stays as it is',
+    ...(plan.remedies && { remedies: plan.remedies }),
+  }
+}
+
+/** A policy has one sale under way at a time. */
+function planChange(found: Case): Plan | Objection {
   const { buyer, attempts, bought } = found
   const settled = checkIdentity(found) ?? planRepeat(found)
   if (settled) return settled
@@ -180,7 +196,7 @@ export function planRow(deps: SellerDeps, row: Row): Plan | Objection {
   const replaced = findReplaced(found)
   const number = planNumber(found, replaced)
   if (number) return number
-  const addedAmount = row.request.channel === 'self' ? buyer.sumAmount : buyer.sumAmount - bought
+  const addedAmount = found.request.channel === 'self' ? buyer.sumAmount : buyer.sumAmount - bought
   if (addedAmount > 0n)
     return { kind: 'sale', addedAmount, totalAmount: bought + addedAmount, attempt: attempts.length, replaced }
   const problem = `this ID has a cover of ${found.money(bought)}, which cannot be changed to a lower sum`

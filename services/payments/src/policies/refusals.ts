@@ -15,6 +15,7 @@ import { isDeparture } from './membership.ts'
 import type { SellerDeps } from './premiums/deps.ts'
 import type { Buyer, SalesRequest } from './premiums/sales-request.ts'
 import type { Objection } from './reasons.ts'
+import { isSettled } from './settled-rows.ts'
 
 export type RefusedRow = Buyer & Objection
 export type RefusalContext = Pick<SalesRequest, 'cover' | 'payer' | 'consent' | 'by'>
@@ -24,13 +25,18 @@ type RefusalDeps = Pick<SellerDeps, 'store' | 'buyers' | 'country' | 'currency'>
 
 const KEEP_MS = 366 * 86_400_000
 
-/** A person has one row, her last. That a list has her as deceased or withdrawn is kept beside it. */
-export function keepRefusal(deps: RefusalDeps, request: RefusalContext, row: RefusedRow): void {
+/**
+ * A person has one row, her last. That a list has her as deceased or withdrawn is kept beside it.
+ * @param isListed whether it is a row of a list, which is not kept again once an officer has settled it
+ */
+export function keepRefusal(deps: RefusalDeps, request: RefusalContext, row: RefusedRow, isListed = true): void {
   const { store, buyers, clock, currency } = deps
   const { name = '', nationalId = '', network = '', language = '', place = '', sumAmount, reason, problem } = row
   const person = row.person && buyers.spelling(row.person)
   const number = deps.country ? readPhone(row.phone, deps.country) : { to: row.phone }
   const phone = 'to' in number ? number.to : row.phone
+  const cover = request.cover ?? ''
+  if (isListed && !isDeparture(reason) && isSettled(deps, { person, phone, sumAmount, cover })) return
   const key = JSON.stringify([person || phone, plainWords(name), isDeparture(reason)])
   saveApplication(store, {
     id: `A${buyers.recipientKey(`\0application ${key}`).slice(2, 18).toUpperCase()}`,
@@ -42,7 +48,7 @@ export function keepRefusal(deps: RefusalDeps, request: RefusalContext, row: Ref
     language,
     cooperative: readScope(person),
     place,
-    cover: request.cover ?? '',
+    cover,
     sumAmount,
     currency,
     status: row.isHeld ? 'held' : 'refused',
@@ -67,6 +73,7 @@ export function clearRefusals({ store }: SellerDeps, { person, phone, name = '',
 
 export function pruneRefusals({ store, clock }: SellerDeps): void {
   const beforeMs = bookNowMs(store, clock.nowMs()) - KEEP_MS
+  store.run('DELETE FROM settled_rows WHERE atMs < ?', beforeMs)
   for (const { id } of findApplications(store, "status IN ('held', 'refused') AND atMs < ?", beforeMs))
     removeApplication(store, id)
 }

@@ -1,8 +1,7 @@
 import type { FastifyInstance } from '@nexus/runtime/http/server'
 import type { z } from 'zod'
 import { keepReleasedRows, readRowChanges } from '../people/lists/row-changes.ts'
-import { cancelPolicy, confirmApplication, correctPolicy, identifyApplication } from './actions.ts'
-import { removeApplication } from './applications.ts'
+import { cancelPolicy, confirmApplication, correctPolicy, dismissApplication, identifyApplication } from './actions.ts'
 import type { SellerDeps } from './premiums/deps.ts'
 import type { Enqueue } from './premiums/enqueue.ts'
 import { startSales } from './premiums/start.ts'
@@ -63,7 +62,7 @@ export function servePolicies(
   )
   routes.post('/sales/dismiss', options, async ({ body }) => {
     const { application, by } = parse(applicationRequest, body)
-    removeApplication(store, application)
+    dismissApplication(deps, application)
     log.info({ application, by }, 'row dismissed')
     return { application }
   })

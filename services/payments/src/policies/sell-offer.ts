@@ -29,6 +29,7 @@ import { total } from './premiums/sales.ts'
 import type { Buyer, SalesRequest, Started } from './premiums/sales-request.ts'
 import type { Objection } from './reasons.ts'
 import { clearRefusals } from './refusals.ts'
+import { isSettled } from './settled-rows.ts'
 import { readTerms } from './terms.ts'
 
 interface Prepared {
@@ -78,7 +79,10 @@ function judge(deps: SellerDeps, row: Row, catalogue: Catalogue): (Plan & Partia
     terms,
     catalogue,
   })
-  return 'problem' in verdict ? verdict : { ...plan, ...verdict }
+  if (!('problem' in verdict)) return { ...plan, ...verdict }
+  if (!verdict.isHeld || request.channel !== 'list' || !isSettled(deps, { ...buyer, cover })) return verdict
+  const problem = `an officer has dismissed this row, because ${verdict.problem}`
+  return { reason: verdict.reason, problem, remedies: verdict.remedies }
 }
 
 async function findPinHint({ provider }: SellerDeps, { payer, network }: Sale): Promise<string | undefined> {

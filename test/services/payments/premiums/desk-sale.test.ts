@@ -9,7 +9,7 @@ import type { Settings } from '../../../../services/payments/src/desk/settings.t
 import { enrol } from '../../../../services/payments/src/people/register/enrol.ts'
 import { eraseFromRegister } from '../../../../services/payments/src/people/register/erase.ts'
 import { openVault } from '../../../../services/payments/src/people/vault/vault.ts'
-import { applicationsOf } from '../../../../services/payments/src/policies/applications.ts'
+import { applicationsOf, findApplications } from '../../../../services/payments/src/policies/applications.ts'
 import { searchFarmers } from '../../../../services/payments/src/policies/farmer/search.ts'
 import { saveOffer } from '../../../../services/payments/src/policies/offers/records.ts'
 import { policiesOf } from '../../../../services/payments/src/policies/policies.ts'
@@ -244,6 +244,48 @@ describe('selling on the desk', () => {
     expect(await sellByCommand(remarked))
       .to.include('keep what the officer made of them: 2')
       .and.not.include('--release-row')
+  })
+
+  describe('a list that comes again', () => {
+    const sellList = async (list: number, page?: { body: string }) => {
+      await post(`/sell/${list}/sell`, { seen: readField(page ?? (await finish(olive.get(`/sell/${list}`))), 'seen') })
+      await office.settle()
+    }
+
+    it('keeps its corrections after a spreadsheet has saved it, also without IDs', async () => {
+      const list = (zero: string, thousands: string) => [
+        'name,phone,district,amount',
+        `Amina,${zero}712000150,East,${thousands}`,
+        `Ben,${zero}712000250,East,${thousands}`,
+        `Cara,${zero}712000350,East,${thousands}`,
+      ]
+      await upload(list('0', '4500'), 'cooperative')
+      await post('/sell/1/row', { row: '2', column: 'phone', value: '0712000159' })
+      await post('/sell/1/row', { row: '3', column: 'amount', value: '2000' })
+      await sellList(1, await post('/sell/1/row', { row: '4', column: 'out' }))
+      expect((await upload(list('', '"4,500"'), 'cooperative')).body)
+        .to.include('The book has all of this list already')
+        .and.include('3 changes to the file')
+      const changed = (await upload(list('', '5000'), 'cooperative')).body
+      expect(changed).to.include('name="release.2"').and.include('name="release.3"')
+    })
+
+    it('holds no row again that an officer has dismissed or overruled', async () => {
+      const rows = [...ROWS, '3,Cara Otieno,0712000350,East,2000', '4,Otieno Cara,0712000350,East,2000']
+      const waiting = () => findApplications(office.store, '1 = 1')
+      await post('/sell/1/sell', { seen: readField(await upload(rows), 'seen') })
+      for (const { id, person } of waiting())
+        await post('/policies/rows', { application: id, action: person === 'hill::4' ? 'dismiss' : 'confirm' })
+      await post(`${policyPath(1)}/change`, { phone: '0712000159' })
+      await office.settle()
+      const again = await upload(rows)
+      expect(again.body).to.include('Problems (1)').and.include('name="confirm.5"')
+      await sellList(2, again)
+      expect([waiting(), office.moves(AMINA), office.pools.covers().length]).to.deep.equal([[], [], 3])
+      expect((await post('/sell/2/cells', { 'confirm.5': 'yes', 'id.5': 'hill::4' })).body).to.include(
+        'Sell to 1 person',
+      )
+    })
   })
 
   it('saves what is typed under Problems when the officer looks at Prices', async () => {

@@ -345,7 +345,8 @@ describe('a policy', () => {
         'change',
       )
     await office.settle()
-    expect(await sell([row(9000)])).to.deep.equal(['held replaced'])
+    expect(await sell([row(9000)]), 'an officer overruled it').to.deep.equal(['unchanged'])
+    expect(await sell([row(9000, OTHER, 'West')]), 'only a list corrected it').to.deep.equal(['held replaced'])
     expect([office.pools.covers(), office.pools.covers(WEST), office.moves(OTHER)]).to.deep.equal([
       [900],
       [],

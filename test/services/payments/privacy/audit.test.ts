@@ -160,7 +160,7 @@ const OF_BOOK = `
   calls attempts batched_calls followed anchors configurations alerts notices earlier_defaults answer_files answer_folder answer_packs
   fiat_orders fiat_screenings told_orders held_orders taken_orders handed_orders transfers transfer_layouts sales policy_events
   fiat_runs run_events run_cursor run_choices run_packs followed_runs member_lists
-  book_vault book_bridge book_clock import_clocks bridge_journal bridge_journal_batches bridge_journal_doubts approved_payees payee_approvals
+  book_vault book_bridge book_clock import_clocks settled_rows bridge_journal bridge_journal_batches bridge_journal_doubts approved_payees payee_approvals
   offers offer_results offer_rates day_rate_policies order_values order_refusals accepted_rates provider_limits payee_changes
   account_entries account_updates account_statements account_tokens closed_months closed_rows replica replica_triggers replica_changes replica_records replica_files sale_outcomes
   seal_key sale_purchases sale_groups sale_batches recovered_leaves`

@@ -16,7 +16,8 @@ import {
   startPreview,
   startSale,
 } from '../sale-lists.ts'
-import { changesCard, discardForm, readCellChanges, readRowChange, withoutChanges } from './list-changes.ts'
+import { changesCard, discardForm, readRowChange, withoutChanges } from './list-changes.ts'
+import { readEdits } from './list-confirmations.ts'
 import { questionCard, readAnswer } from './list-questions.ts'
 import { chosenOffer, needsOffer, offerCard, readOfferAnswer } from './sale-offer.ts'
 import { countsText, salePreview } from './sale-preview.ts'
@@ -122,7 +123,7 @@ function requireRows(visit: Visit, list: MemberList): SaleList {
 }
 
 function sell(visit: Visit, list: MemberList): Outcome {
-  const typed = readCellChanges(visit.sent, list)
+  const typed = readEdits(visit.sent, list)
   if (typed) {
     const done = 'Your changes are saved. Nothing is sold yet: check the total, then sell.'
     return { ...applyChange(visit, list, typed.what, typed.changes), done }
@@ -153,7 +154,7 @@ export function addSaleList(routes: Routes): void {
     offerPage,
   )
   post('cells', (visit, list) => {
-    const typed = readCellChanges(visit.sent, list)
+    const typed = readEdits(visit.sent, list)
     if (typed) applyChange(visit, list, typed.what, typed.changes)
     // The tabs and the pager send the form too, and name the rows to show next.
     return { to: `/sell/${list.number}${visit.query.size > 0 ? `?${visit.query}` : ''}` }

@@ -35,6 +35,7 @@ import {
 import type { Visit } from '../routes.ts'
 import type { MemberList } from '../sale-lists.ts'
 import { cellInput, releaseInput } from './list-changes.ts'
+import { confirmInput } from './list-confirmations.ts'
 
 const MAX_MISSING = 20
 
@@ -91,6 +92,12 @@ function problemTable({ forms }: Visit, read: SaleList, shown: SoldRow[], curren
   }
   const problem = ({ action, outcome }: SoldRow) =>
     html`${badge(ACTIONS[action], action === 'refused' ? 'bad' : 'warm')} ${text('problem' in outcome ? deskText(problemAdvice(outcome)) : '')}`
+  // A held row is confirmed under Policies. One that was dismissed does not get there again.
+  const confirmation = ({ row, person, action, outcome }: SoldRow) =>
+    when(
+      action === 'refused' && 'remedies' in outcome && outcome.remedies?.some(({ name }) => name === 'confirmSale'),
+      () => confirmInput(forms, row ?? 0, person, 'Sell after all'),
+    )
   const leaveOut = ({ row }: SoldRow) =>
     forms.checkbox(`out.${row}`, html`Leave out<span class="unseen"> row ${row ?? ''}</span>`)
   return table(
@@ -98,7 +105,7 @@ function problemTable({ forms }: Visit, read: SaleList, shown: SoldRow[], curren
     [
       { title: 'Person', kind: 'lead', cell: personCell },
       { title: 'Problem', kind: 'wide', cell: problem },
-      { title: 'Correction', kind: 'wide', cell: correction },
+      { title: 'Correction', kind: 'wide', cell: one => [correction(one), confirmation(one)] },
       { title: 'Or drop it', kind: 'side', cell: leaveOut },
     ],
     shown,

@@ -82,7 +82,7 @@ function keepRefusals(deps: SellerDeps, request: SalesRequest, outcomes: readonl
     for (const [n, buyer] of request.buyers.entries()) {
       const outcome = outcomes[n]
       if (outcome?.kind === 'refused' && (outcome.isHeld || request.channel !== 'policy'))
-        keepRefusal(deps, request, { ...buyer, reason: 'not-bought', ...outcome })
+        keepRefusal(deps, request, { ...buyer, reason: 'not-bought', ...outcome }, request.channel === 'list')
     }
   })
 }

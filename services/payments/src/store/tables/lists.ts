@@ -19,3 +19,6 @@ export const rowChangesMigration = `
     purpose TEXT NOT NULL, cooperative TEXT NOT NULL, fingerprint TEXT NOT NULL, person TEXT NOT NULL, change TEXT NOT NULL,
     submitted INTEGER NOT NULL, changedAt TEXT NOT NULL, PRIMARY KEY (purpose, cooperative, fingerprint)
   ) STRICT`
+
+/** The keyed hash of each row of a list of members that an officer has dismissed or overruled. */
+export const settledRowsMigration = 'CREATE TABLE settled_rows (digest TEXT PRIMARY KEY, atMs INTEGER NOT NULL) STRICT'

@@ -4,7 +4,7 @@ import { accountsMigration } from './accounts.ts'
 import { sharedBookMigration } from './book.ts'
 import { farmerTextsMigration, orderNewsMigration, searchMigration } from './farmer.ts'
 import { groupSalesMigration } from './groups.ts'
-import { rowChangesMigration, verificationMigration } from './lists.ts'
+import { rowChangesMigration, settledRowsMigration, verificationMigration } from './lists.ts'
 import { shillingsMigration } from './local-currency.ts'
 import { offersMigration } from './offers.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from './payees.ts'
@@ -41,4 +41,5 @@ export const bookMigrations: readonly string[] = [
   importClocksMigration,
   aliasesMigration,
   lackMigration,
+  settledRowsMigration,
 ]
