@@ -395,6 +395,19 @@ describe('the seats of the NVM', function () {
     await press('See what it does')
     await says('The same payment is open already, or was proposed in the last 21 days.')
 
+    // An office's own table is read with one confirmation.
+    const own = ['Dompet;Gaji;Notes', `${payees[0]};11;paid in cash`, `${payees[1]};12;rent`, `${payees[2]};13;`].join(
+      '\n',
+    )
+    await view
+      .getByLabel('Table of payees')
+      .setInputFiles({ name: 'gaji.csv', mimeType: 'text/csv', buffer: Buffer.from(own) })
+    await says(/These count\. Rows: 2, 25/)
+    await inspectPage(page, 'nvm-reading')
+    await view.getByRole('checkbox', { name: /Notes=rent/ }).uncheck()
+    await press('This reading is right')
+    await says(/Payments: 1\. In all: 13\snxUSD/)
+
     // Only one bonus equals its payee's wage.
     const bonuses = payees.map((address, n) => `${address},${n === 3 ? '103.50' : '10'}`)
     const bonus = Buffer.from(['Wallet,Amount', ...bonuses].join('\n'))

@@ -1,4 +1,5 @@
 /** The same tables go through every reader of lists with amounts. All people are invented, and other languages are model-written. */
+import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -308,6 +309,28 @@ describe('the answers about a table', () => {
     expect(readFileSync(path.join(root, 'list.json'), 'utf8')).not.to.include('1111111111')
   })
 
+  it('are typed on a terminal, where the person switches a group and corrects a column', () => {
+    const table = csv([
+      ['Dompet', 'Kotor', 'Bersih', 'Remarks'],
+      ...ROWS.map((row, n) => [row[3], `${n + 1}000`, row[4], n === 0 ? 'new roof' : '']),
+    ])
+    writeFileSync(path.join(root, 'typed.csv'), table)
+    const terminal = 'data:text/javascript,process.stdin.isTTY=process.stderr.isTTY=true'
+    const create = `distribution create --input typed.csv --claims-end 2040-01-01 --asset ${token.address} --out typed.json`
+    const { stdout, stderr } = spawnSync(
+      process.execPath,
+      ['--import', terminal, path.resolve('services/cli/src/main.ts'), ...create.split(' ')],
+      {
+        cwd: root,
+        env: { ...process.env, HOME: root },
+        input: '1\nweight=Bersih\ny\n',
+        encoding: 'utf8',
+      },
+    )
+    expect(stderr).to.include('1. Remarks=new roof (line 2): 1 row').and.include('now does not count')
+    expect(stdout, stderr).to.include('lists 3 households').and.include('4400 together')
+  })
+
   it('are one form on the desk, where the officer can switch a group', async () => {
     const store = openLedger(null)
     const desk = openDesk(store)
@@ -319,11 +342,9 @@ describe('the answers about a table', () => {
       ]),
     )
     const { body } = await olive.upload('/lists', 'list.csv', table, { purpose: 'May', provider: 'mobile-money' })
-    const sent = Object.fromEntries(
-      [...body.matchAll(/name="([\w.]+)"(?: value="([^"]*)"|(?:(?!<\/select).)*?value="([^"]*)" selected)/gs)].map(
-        ([, name, value, selected]) => [name, value ?? selected],
-      ),
-    )
+    const hidden = body.matchAll(/name="([\w.]+)" value="([^"]*)"/g)
+    const selected = body.matchAll(/<select[^>]* name="([\w.]+)"(?:(?!<\/select).)*?value="([^"]*)" selected/gs)
+    const sent = Object.fromEntries([...hidden, ...selected].map(([, name, value]) => [name, value]))
     expect(sent).to.include({
       'column.phone': 'HP',
       'column.amount': 'Diterima',

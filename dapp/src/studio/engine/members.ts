@@ -1,4 +1,5 @@
 import type { Unit } from '@nexus/actions/asset'
+import { readWithKnownAccounts } from '@nexus/actions/known-accounts'
 import { MAX_MEMBERS, type Member } from '@nexus/cover/onchain/pools/buy'
 import { compareWithHoldings } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
@@ -62,12 +63,16 @@ export async function readOrder(site: Site, file: MembersFile): Promise<MembersT
     return { order, standing: null, canBuyAgain: false, warnings: [] }
   }
   const warnings: ListWarning[] = []
-  const rows = readMembers(bytes, unit, assets ?? undefined, {
-    ...answers,
-    kept,
-    onWarning: warning => warnings.push(warning),
-  })
-  const network = await connect(clientFor(site), site.manifest)
+  const client = clientFor(site)
+  const rows = await readWithKnownAccounts(client, [], known =>
+    readMembers(bytes, unit, assets ?? undefined, {
+      ...answers,
+      ...known,
+      kept,
+      onWarning: warning => warnings.push(warning),
+    }),
+  )
+  const network = await connect(client, site.manifest)
   const standing = await compareWithHoldings(network, { coverId, members: rows, payer })
   const members = buysAgain ? rows : standing.missing
   const order = {

@@ -60,7 +60,11 @@ export const importOptions = {
     'Pay one place a day from this day on, such as 2026-05-04, so that agents have enough cash. The spreadsheet needs the column place',
   ),
   identity: identityField,
-  confirm: optionalRepeated('id', 'An ID whose number is right, although another member has it', id => id),
+  confirm: optionalRepeated(
+    'id',
+    'An ID or a number that is right, although another member has it or its name',
+    id => id,
+  ),
   rests: flag('Pay the rest of payments of which only a part arrived'),
   retry: flag('Pay also those again whose payment was refused and whose number is still the same'),
   by: byField,

@@ -1,12 +1,12 @@
 /** The options by which a decision or a proposal pays a table of payees, and the export of what was paid. */
 import { existsSync } from 'node:fs'
 import type { Asset } from '@nexus/actions/asset'
+import { readWithKnownAccounts } from '@nexus/actions/known-accounts'
 import { type EarlierTable, findTable, type Payment } from '@nexus/governance/treasury/payments'
 import { readLateWarnings, type Treasury } from '@nexus/governance/treasury/twins'
 import { inputError } from '@nexus/kit/errors'
 import { asPayee, flag, flagName, type Input, optional } from './fields.ts'
 import { readBytes, writeBytes } from './files.ts'
-import { readWithKnownAccounts } from './known-accounts.ts'
 import { withChainErrors } from './network.ts'
 import { amountListOptions, peopleListChoices } from './people-list.ts'
 

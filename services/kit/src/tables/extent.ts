@@ -89,7 +89,7 @@ export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPla
       const isAlone = filled.length === 1 && header.names.length > 1 && !beginsWithId(fields)
       // Other rows have a number in the place of a heading, so it cannot be a name.
       const isHeading = isAlone && (isSectionHeading(first) || /\d/.test(beside[fields.findIndex(Boolean)] ?? ''))
-      const isFooter =
+      const isFooter: boolean =
         !hasAmount(fields) && !beginsWithId(fields) && (isBelowTotal || filled.some(text => FOOTER.test(text)))
       const kind: 'total' | 'heading' | 'footer' | false =
         saysTotal(first) || (isLast && !isBelowTotal && isBareTotal(one, found))

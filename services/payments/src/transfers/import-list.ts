@@ -17,6 +17,7 @@ import type { Problem } from '../people/lists/problem.ts'
 import { findQuestion, type ListQuestion } from '../people/lists/question.ts'
 import {
   carryChanges,
+  findFormerNumbers,
   keepRowChanges,
   type ListChanges,
   readRowChanges,
@@ -105,9 +106,9 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
         ? NO_CHANGES
         : findEarlierChanges(ledger, { ...answers, purpose })
     const corrections = [...carried.corrections, ...(request.corrections ?? [])]
-    return { ...readList(bytes, template, { ...answers, corrections, kept, earlier }), carried }
+    return { ...readList(bytes, template, { ...answers, corrections, kept, earlier }), carried, corrections }
   }
-  const { read, table, sheet, warnings, otherPhones, carried } = askOnce(request, readWith, true)
+  const { read, table, sheet, warnings, otherPhones, carried, corrections } = askOnce(request, readWith, true)
   warnings.push(...warnOfCarried(carried))
   remarkCarried(read, carried)
   const store = typeof ledger === 'function' ? ledger() : ledger
@@ -125,6 +126,7 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
     list: request.list,
     rests: request.rests,
     confirmed: request.confirmed,
+    findFormerNumbers: () => findFormerNumbers(table, corrections, earlier),
     source: {
       sheet,
       cooperative: request.cooperative ?? null,

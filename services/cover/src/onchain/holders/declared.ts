@@ -100,7 +100,9 @@ const membersField: ActionField<readonly Member[]> = {
   ...textField(say('members'), Number.MAX_SAFE_INTEGER),
   async parse(text, chain, texts) {
     const { readMembers } = await import('../pools/members-table.ts')
-    return readMembers(new TextEncoder().encode(text), await assetOfCover(chain, texts))
+    const { readWithKnownAccounts } = await import('@nexus/actions/known-accounts')
+    const [bytes, asset] = [new TextEncoder().encode(text), await assetOfCover(chain, texts)]
+    return readWithKnownAccounts(chain.client, [asset], known => readMembers(bytes, asset, undefined, known))
   },
 }
 

@@ -1,6 +1,7 @@
 /** How an officer corrects an uploaded list, of payments or of members. */
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
+import type { Reading } from '@nexus/kit/tables/describe'
 import { COLUMNS, type Column, wordOf } from '../../people/lists/columns.ts'
 import type { Mapping } from '../../people/lists/header.ts'
 import { type Correction, release } from '../../people/lists/people-table.ts'
@@ -10,6 +11,7 @@ import { type Answers, type List, listPath } from '../lists.ts'
 import { type Content, capital, card, count, facts, folded, link, quiet, table, text, when } from '../parts.ts'
 import type { Visit } from '../routes.ts'
 import { decimalsForm, harmlessForm } from './list-questions.ts'
+import { groupsForm } from './list-reading.ts'
 
 interface Edit {
   /** For the access log. */
@@ -76,6 +78,7 @@ export function changesCard(
   columns: Mapping,
   editable: readonly Column[],
   held: readonly Problem[],
+  reading: Reading,
 ): Content {
   const { forms } = visit
   const path = listPath(list)
@@ -112,6 +115,7 @@ export function changesCard(
       html`<p>${link(`${path}/columns`, 'Choose other columns')}</p>`,
     ]),
     harmlessForm(visit, list, held),
+    groupsForm(visit, list, reading),
     decimalsForm(visit, list),
     discardForm(forms, list),
   ])

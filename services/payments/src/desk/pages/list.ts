@@ -210,7 +210,14 @@ function summary(visit: Visit, list: List, outcome: ListImported, { repeats, pay
     when(outcome.people === 0, () => quiet('Nobody in this list is left to pay.')),
     when(outcome.people > 0 || cleared, () => actions(submitButton(visit, list, outcome))),
     when(payments.length, () => paymentsCard(visit, list, outcome, payments)),
-    changesCard(visit, list, outcome.columns, [...new Set<Column>([...columnsOf(template), 'name'])], problems),
+    changesCard(
+      visit,
+      list,
+      outcome.columns,
+      [...new Set<Column>([...columnsOf(template), 'name'])],
+      problems,
+      outcome.describe(),
+    ),
   ]
 }
 

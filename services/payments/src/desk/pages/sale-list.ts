@@ -79,7 +79,7 @@ async function listPage(visit: Visit): Promise<Outcome> {
       list,
       chosenOffer(visit, list),
       salePreview(visit, list, rows, result),
-      changesCard(visit, list, rows.columns, FIELDS, rows.read.problems),
+      changesCard(visit, list, rows.columns, FIELDS, rows.read.problems, rows.table.reading.describe()),
     )
   } catch (error) {
     const advice = 'Reload this page to see what is left to sell. Nobody is asked twice.'

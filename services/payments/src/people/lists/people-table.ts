@@ -69,6 +69,7 @@ export interface TableRow {
 
 export interface Table {
   header: Header
+  template: Template
   reading: OpenReading
   /** About columns and statuses that are not understood. */
   findWarnings?(): ListWarning[]
@@ -171,6 +172,7 @@ export function readTable(
     })
   return {
     header,
+    template,
     reading,
     findWarnings: () => [
       ...warnOfUnread(text, header, template, [...reading.reviewed, ...findLabels(header.names, [...remarked])]),

@@ -2,7 +2,7 @@
 
 import { readPhone } from '@nexus/kit/destination'
 import { refusal } from '@nexus/kit/refusal'
-import { askOnce } from '@nexus/kit/tables/ask-once'
+import { askOnce, findProposal } from '@nexus/kit/tables/ask-once'
 import { findCurrencies } from '@nexus/kit/tables/currencies'
 import { personKey, phoneId } from '../../formats/same-person.ts'
 import { isBank, type TableTemplate, type Template } from '../../formats/template.ts'
@@ -101,7 +101,7 @@ function readMemberTable(
       choices.columns?.person === '' ||
       (choices.columns?.person === undefined && id?.candidates.every(one => one === phone?.chosen))
     if (hasNoIds && phone?.isRequired && phone.candidates.length === 0 && !choices.columns?.phone)
-      throw noColumn('phone', 'no column of the phone: call it "phone" in the header')
+      throw findProposal(error) ? error : noColumn('phone', 'no column of the phone: call it "phone" in the header')
     if (!hasNoIds || !phone?.chosen) throw error
     const list = readPayees(folder, bytes, template, {
       ...choices,

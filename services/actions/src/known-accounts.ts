@@ -1,15 +1,14 @@
 /** Asks the chain about the addresses of a table that have no checksum. One that was ever used is no typing error. */
 import type { KnownAccounts } from '@nexus/kit/tables/account'
-import { type Address, erc20Abi, type PublicClient } from 'viem'
-import { withChainErrors } from './network.ts'
-
-type Client = Pick<PublicClient, 'getTransactionCount' | 'getBalance' | 'getCode' | 'readContract'>
+import { type Address, type Client, erc20Abi } from 'viem'
+import { getBalance, getCode, getTransactionCount, readContract } from 'viem/actions'
+import { withChainErrors } from './reading.ts'
 
 async function isInUse(client: Client, tokens: readonly { address: Address }[], address: Address): Promise<boolean> {
-  if ((await client.getTransactionCount({ address })) > 0 || (await client.getBalance({ address })) > 0n) return true
+  if ((await getTransactionCount(client, { address })) > 0 || (await getBalance(client, { address })) > 0n) return true
   for (const token of tokens)
-    if (await client.readContract({ ...token, abi: erc20Abi, functionName: 'balanceOf', args: [address] })) return true
-  return (await client.getCode({ address })) !== undefined
+    if (await readContract(client, { address: token.address, abi: erc20Abi, functionName: 'balanceOf', args: [address] })) return true
+  return (await getCode(client, { address })) !== undefined
 }
 
 /** Reads a table, and once more if some of its addresses lacked a checksum. */
@@ -26,15 +25,7 @@ export async function readWithKnownAccounts<List>(
   }
   const known = new Set<Address>()
   await withChainErrors(async () => {
-    for (const account of asked)
-      if (
-        await isInUse(
-          client,
-          tokens.map(({ address }) => ({ address })),
-          account,
-        )
-      )
-        known.add(account)
+    for (const account of asked) if (await isInUse(client, tokens, account)) known.add(account)
   })
   return read({ isKnown: account => known.has(account) })
 }
