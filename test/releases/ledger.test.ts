@@ -11,7 +11,15 @@ describe("the ninth release's ledger, with corrections and an ignored column", f
   const ledger = usePart('v9', 'ledger')
   const readRows = (name: string) => ledger().read(name).trim().split(/\r?\n/).slice(1)
 
-  it('reads its lists as that release did', () => expectRecordedReports(ledger()))
+  it('asks once more about the ignored column, which has few values, and pays nobody again', async () => {
+    for (const line of [IMPORTS.april, IMPORTS.may]) {
+      const { people, problems } = await ledger().run(`${line} --dry-run`)
+      expect([people, JSON.stringify(problems).includes('--ignore-column \\"Notes\\"')]).to.deep.equal([0, true])
+      expect(await ledger().run(`${line} --ignore-column Notes`)).to.include({ people: 0 })
+    }
+  })
+
+  it('then reads its lists as that release did', () => expectRecordedReports(ledger()))
 
   it('pays the approved list as the officer corrected it', async () => {
     await ledger().run('pay send 2')
@@ -30,7 +38,7 @@ describe("the ninth release's ledger, with corrections and an ignored column", f
       const file = `${list}.csv`
       const added = 'HH-30,Household 30,0712 345 090,500,Active,,has a boat'
       writeFileSync(path.join(folder, file), [read(file).split('\n')[0], added, ...readRows(file).reverse()].join('\n'))
-      expect(await run(IMPORTS[list]), list).to.include({ people: 1, known })
+      expect(await run(`${IMPORTS[list]} --ignore-column Notes`), list).to.include({ people: 1, known })
     }
   })
 

@@ -1,8 +1,9 @@
 /** The field for a list of people, with the choices that commands take as options. */
 import { Refusal } from '@nexus/kit/refusal'
 import { type Offers, offerOf, type Remedy, type TableRemedies } from '@nexus/kit/remedies'
-import { type ListAnswers, mergeAnswers } from '@nexus/kit/tables/answers'
+import { mergeAnswers } from '@nexus/kit/tables/answers'
 import type { ListOptions } from '@nexus/kit/tables/list'
+import type { ListAnswers } from '@nexus/kit/tables/question'
 import { USUAL_ENCODINGS } from '@nexus/kit/tables/text'
 import { Fragment, type ReactNode, useState } from 'react'
 import { useWords } from '../words/words.tsx'

@@ -1,6 +1,6 @@
 /** Shows how a doubtful table would be read. The person corrects its columns, chooses which groups count, and confirms once. */
-import { type ListAnswers, mergeAnswers } from '@nexus/kit/tables/answers'
-import type { Group, Reading } from '@nexus/kit/tables/describe'
+import { mergeAnswers } from '@nexus/kit/tables/answers'
+import type { Group, ListAnswers, Reading } from '@nexus/kit/tables/question'
 import { useState } from 'react'
 import { useWords } from '../words/words.tsx'
 import { Select } from './form.tsx'

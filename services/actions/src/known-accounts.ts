@@ -4,10 +4,15 @@ import { type Address, type Client, erc20Abi } from 'viem'
 import { getBalance, getCode, getTransactionCount, readContract } from 'viem/actions'
 import { withChainErrors } from './reading.ts'
 
+const MAX_ASKED = 64
+
 async function isInUse(client: Client, tokens: readonly { address: Address }[], address: Address): Promise<boolean> {
   if ((await getTransactionCount(client, { address })) > 0 || (await getBalance(client, { address })) > 0n) return true
   for (const token of tokens)
-    if (await readContract(client, { address: token.address, abi: erc20Abi, functionName: 'balanceOf', args: [address] })) return true
+    if (
+      await readContract(client, { address: token.address, abi: erc20Abi, functionName: 'balanceOf', args: [address] })
+    )
+      return true
   return (await getCode(client, { address })) !== undefined
 }
 
@@ -24,8 +29,8 @@ export async function readWithKnownAccounts<List>(
     if (asked.size === 0) throw error
   }
   const known = new Set<Address>()
-  await withChainErrors(async () => {
-    for (const account of asked) if (await isInUse(client, tokens, account)) known.add(account)
-  })
+  const note = async (account: Address) => (await isInUse(client, tokens, account)) && known.add(account)
+  // A longer table was written by a program that gives no checksums. One answer takes it.
+  if (asked.size <= MAX_ASKED) await withChainErrors(() => Promise.all([...asked].map(note)))
   return read({ isKnown: account => known.has(account) })
 }

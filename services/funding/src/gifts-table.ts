@@ -1,7 +1,7 @@
 /** Reads a table of gifts as every list is read: its totals are no rows, and gifts that are set apart do not count unasked. */
 import { Refusal } from '@nexus/kit/refusal'
 import { plainName } from '@nexus/kit/tables/dialect'
-import { FOOTER, saysTotal } from '@nexus/kit/tables/extent'
+import { isFooterCell } from '@nexus/kit/tables/extent'
 import { dialectOf, type NamedHeader } from '@nexus/kit/tables/header'
 import { type ListOptions, type ListRow, type ListSpec, openList } from '@nexus/kit/tables/list'
 import { recordAt } from '@nexus/kit/tables/records'
@@ -35,9 +35,8 @@ const isAnonymous = wordSet(
 )
 
 function hasPayee({ cell, fields }: ListRow<Field>): boolean {
-  const isName = (name: string) => name !== '' && !name.endsWith(':') && !(/^\D{0,20}$/.test(name) && saysTotal(name))
-  const isFooter = !/\d/.test(cell('amount')) && fields.some(field => FOOTER.test(field))
-  return isName(cell('project')) && isName(cell('contributor')) && !isFooter
+  const isFooter = !/\d/.test(cell('amount')) && fields.some(isFooterCell)
+  return cell('project') !== '' && cell('contributor') !== '' && !isFooter
 }
 
 const refuse = (code: string, what: string) => new Refusal(code, what)
@@ -83,7 +82,7 @@ export function openGifts(source: Uint8Array | Table, options: ListOptions, amou
     return firstLines.get(gift) === line ? undefined : { column: '(repeated)', value: '' }
   }
   const spec: ListSpec<Field> = {
-    noun: 'gifts',
+    noun: 'donations',
     maxRows: Number.POSITIVE_INFINITY,
     mayBeEmpty: true,
     columns: COLUMNS,

@@ -4,8 +4,7 @@
  * face offers it or says that it has none.
  */
 import { type Message, messageText, toMessage } from './message.ts'
-import type { ListAnswers } from './tables/answers.ts'
-import type { Reading } from './tables/describe.ts'
+import type { ListAnswers, Reading } from './tables/question.ts'
 
 /** What a user can look at to understand a refusal. */
 export type Subject =

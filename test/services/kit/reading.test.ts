@@ -9,9 +9,8 @@ import { readEntries } from '@nexus/cover/terms/distribution/read-entries'
 import { readRoundFile } from '@nexus/funding/file'
 import { readPayeeTable } from '@nexus/governance/treasury/payee-table'
 import { Refusal } from '@nexus/kit/refusal'
-import type { ListAnswers } from '@nexus/kit/tables/answers'
 import { findReadingQuestion } from '@nexus/kit/tables/ask-once'
-import type { Reading } from '@nexus/kit/tables/describe'
+import type { ListAnswers, Reading } from '@nexus/kit/tables/question'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { readSaleList } from '@nexus/payments/policies/sell-list'
 import { openLedger } from '@nexus/payments/store/ledger'
@@ -89,6 +88,9 @@ async function readTwice(read: (answers: ListAnswers) => number[] | Promise<numb
   return { unasked, confirmed: question ? (await attempt(question.proposed)).taken : unasked }
 }
 
+/** In the other lists, a payment is a member's premium. */
+const PAYING = ['payments', 'distributions', 'treasuries']
+
 /** By title: the table, the amounts that may count, and the readers for which it is dangerous if not all. */
 const DANGEROUS: Record<string, [bytes: Buffer, counts: number[], readers?: string[]]> = {
   'a crossed-out row': [withMark('struck', 1), [1100, 1400, 1800]],
@@ -96,12 +98,47 @@ const DANGEROUS: Record<string, [bytes: Buffer, counts: number[], readers?: stri
   'a comment on a death': [withMark('Deceased. Do not pay', 2), [1100, 1200, 1800]],
   'red rows': [withMark('red', 1, 3), [1100, 1400]],
   'a total that differs': [csv([HEADER, ...ROWS, ['', 'TOTAL', '', '', '4400']]), []],
-  'a receipt in one row': [withColumn('Transaction ID', 'QK12AB34CD', ''), [1200, 1400, 1800]],
-  'a receipt in every row': [withColumn('tx hash', `0x${'ab'.repeat(32)}`), []],
-  'a date of payment': [withColumn('Date de paiement', '', '03/11/2026', ''), [1100, 1400, 1800]],
+  'a receipt in one row': [withColumn('Transaction ID', 'QK12AB34CD', ''), [1200, 1400, 1800], PAYING],
+  'a receipt in every row': [withColumn('tx hash', `0x${'ab'.repeat(32)}`), [], PAYING],
+  'a date of payment': [withColumn('Date de paiement', '', '03/11/2026', ''), [1100, 1400, 1800], PAYING],
   'notes that stop': [withColumn('notes', 'Paid 3 Nov', 'on hold until KYC', ''), [1400, 1800]],
   'a refusal under "Approved?"': [withColumn('Approved?', 'Yes', 'No', 'Yes'), [1100, 1400, 1800]],
-  'every row paid': [withColumn('Paid', 'Yes'), []],
+  'nobody to be paid': [withColumn('To be paid', 'No'), []],
+  'a yes under "Do not pay"': [withColumn('Do not pay', 'Yes', 'No'), [1200, 1400, 1800]],
+  'a status under an unknown header': [withColumn('Situation', 'Validé', 'À revoir', 'Validé'), [1100, 1400, 1800]],
+  'a status of paid in most rows': [withColumn('Status', 'Active', 'Paid'), [1100], PAYING],
+  'a receipt that looks like an amount': [withColumn('Receipt', '1042', ''), [1200, 1400, 1800], PAYING],
+  'a premium that only some have paid': [
+    withColumn('Premium paid', 'No', 'Yes'),
+    [1200, 1400, 1800],
+    ['members', 'sales'],
+  ],
+  'a deduction': [withColumn('Retenue', '200', '0'), [1200, 1400, 1800]],
+  'a dead man under an unknown header': [
+    withColumn('Chef', 'Awa Ba', 'Feu Omar Ba', 'Ali Sy', 'Eva Sy'),
+    [1100, 1400, 1800],
+  ],
+  'a heading with a date': [
+    csv([HEADER, ROWS[0], ['', '', 'Do not pay - 12/03/2027', '', ''], ...ROWS.slice(1)]),
+    [1100],
+  ],
+  'a wrong total below right subtotals': [
+    csv([
+      HEADER,
+      ...ROWS.slice(0, 2),
+      ['Subtotal', '', '', '', '2300'],
+      ...ROWS.slice(2),
+      ['Subtotal', '', '', '', '3200'],
+      ['Total', '', '', '', '9000'],
+    ]),
+    [],
+  ],
+  'another currency below the table': [
+    csv([HEADER, ...ROWS, ['Note: all amounts are in UGX']]),
+    [],
+    ['payments', 'sales', 'members', 'treasuries'],
+  ],
+  'every row paid': [withColumn('Paid', 'Yes'), [], PAYING],
   'every row refused': [withColumn('Approved?', 'No'), []],
   'a dead man beside a remark': [withColumn('Remarks', 'died, pay his son', '', 'deceased', ''), [1200, 1800]],
   'several networks': [withColumn('network', 'Optimism', 'Gnosis'), [], ['members', 'distributions', 'treasuries']],
@@ -168,7 +205,7 @@ describe('the reading of a table', () => {
       for (const [title, bytes] of Object.entries(ORDINARY)) {
         const { unasked, confirmed } = await readTwice(answers => read(bytes, answers))
         expect(confirmed, title).to.have.members(AMOUNTS)
-        if (title !== 'unknown headers') expect(unasked, title).to.have.members(AMOUNTS)
+        if (!/unknown|headings/.test(title)) expect(unasked, title).to.have.members(AMOUNTS)
       }
     })
 
@@ -194,6 +231,16 @@ describe('the reading of a table', () => {
     store.close()
     expect(outcome.kind === 'imported' && outcome.problems.map(({ row }) => row)).to.deep.equal([4, 5])
     expect(() => READERS.treasuries(table, {})).to.throw(/line 4: .*line 5: /s)
+  })
+
+  it('drops nobody for her name, for a colon in her ID, or for an amount that equals the sum above', () => {
+    const last =
+      (...cells: string[]) =>
+      () =>
+        READERS.treasuries(csv([HEADER, ...ROWS, cells]), {})
+    expect(last('H-009', 'Suma', '', '', '5500')).to.throw('line 6: the account is empty')
+    expect(last('uuid:9', 'Ben', '', '', '')).to.throw('line 6: the account is empty')
+    expect(last('', 'Dora', '', '', '5500')).to.throw('line 6: "Dora" seems to be no row')
   })
 
   it('takes no first person for the header', () => {

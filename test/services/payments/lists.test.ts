@@ -56,7 +56,7 @@ describe('a list as the organisation has it', () => {
   }
   /** Who would be paid, then the rows that are not. */
   const read = (list: List, more?: More) => {
-    const { number, problems } = imported(list, more)
+    const { number, problems } = imported(list, { purpose: 'flood', ...more })
     return [
       ...paymentsOf(store, number ?? 0).map(one => `${one.person}|${one.name}|${one.destination}|${one.amount}`),
       ...problems.map(({ row, kind }) => `${row} ${kind}`),

@@ -1,9 +1,10 @@
 /** Shows a doubtful table's whole reading on a terminal, where the person corrects and confirms it. */
 import { createInterface } from 'node:readline/promises'
 import { printable } from '@nexus/kit/printable'
-import { type ListAnswers, mergeAnswers } from '@nexus/kit/tables/answers'
+import { mergeAnswers } from '@nexus/kit/tables/answers'
 import type { ReadingQuestion } from '@nexus/kit/tables/ask-once'
-import { chooseGroup, groupText, listReadingFacts, type Reading } from '@nexus/kit/tables/describe'
+import { chooseGroup, groupText, listReadingFacts } from '@nexus/kit/tables/describe'
+import type { ListAnswers, Reading } from '@nexus/kit/tables/question'
 import type { Fields } from './fields.ts'
 import type { Invocation } from './invocation.ts'
 import { answerFlags, toOptions } from './reading-flags.ts'

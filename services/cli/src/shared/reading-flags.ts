@@ -1,5 +1,5 @@
 /** Spells the answers about a table as options of a command. */
-import type { ListAnswers } from '@nexus/kit/tables/answers'
+import type { ListAnswers } from '@nexus/kit/tables/question'
 import { flagName } from './fields.ts'
 
 /** A table's text stays text in a shell. */

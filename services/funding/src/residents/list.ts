@@ -1,6 +1,7 @@
 import { Refusal } from '@nexus/kit/refusal'
 import { orByInput } from '@nexus/kit/remedies'
 import { askOnce } from '@nexus/kit/tables/ask-once'
+import { isId } from '@nexus/kit/tables/extent'
 import { type ListOptions, type ListRow, openList } from '@nexus/kit/tables/list'
 import { COLUMNS, MAX_RESIDENTS, plainPerson } from '../residents.ts'
 import { createDuplicateCheck } from './duplicates.ts'
@@ -39,7 +40,7 @@ function readTable(bytes: Uint8Array, options: RegisterListOptions) {
   return readByHeadings(bytes, [...PERSON_HEADINGS, ...HOUSEHOLD_HEADINGS, ...CARD_HEADINGS], options)
 }
 
-const hasPayee = ({ cell }: ListRow<string>): boolean => /^[^:]*\d[^:]*$/.test(cell('person'))
+const hasPayee = ({ cell }: ListRow<string>): boolean => isId(cell('person'))
 
 function readByHeadings(bytes: Uint8Array, personHeadings: readonly string[], options: RegisterListOptions) {
   const columns = {

@@ -2,25 +2,8 @@
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js'
-import type { DecimalMark } from './numbers.ts'
+import type { ListAnswers } from './question.ts'
 import { plainWords } from './words.ts'
-
-export interface ListAnswers {
-  /** The sheet of a workbook, if several have a list. */
-  sheet?: string | undefined
-  /** That of a text file, such as `windows-1256`. The default is UTF-8. */
-  encoding?: string | undefined
-  /** The header of each field that the person has chosen. An empty one says that the list has no such column. */
-  columns?: Readonly<Partial<Record<string, string>>> | undefined
-  /** What stands before the decimals of amounts, if the list leaves that open. */
-  decimalMark?: DecimalMark | undefined
-  /** The columns whose values in this file are harmless. An empty name takes earlier answers back. */
-  ignoreColumn?: readonly string[] | undefined
-  /** The groups of rows that count, each as `nameRows` spells it. */
-  includeRows?: readonly string[] | undefined
-  /** The groups of rows that do not count. */
-  excludeRows?: readonly string[] | undefined
-}
 
 /** Names the rows that have a value in a column or a mark. Without a value, it names those that have any entry there. */
 export const nameRows = (column: string, value?: string): string =>

@@ -1,8 +1,8 @@
 /** Turns the checks of a list, which stop one after another, into one question: all doubts, and one set of answers that takes the list. */
 import { quoteNames, Refusal } from '../refusal.ts'
 import type { Remedy } from '../remedies.ts'
-import { type ListAnswers, mergeAnswers } from './answers.ts'
-import type { Reading } from './describe.ts'
+import { mergeAnswers } from './answers.ts'
+import type { ListAnswers, Reading } from './question.ts'
 
 const proposals = new WeakMap<Error, () => ListAnswers | undefined>()
 
@@ -153,7 +153,7 @@ function withLast(first: Refusal, last: Refusal | undefined): Refusal {
   if (!last || !['total-differs', 'other-currency', 'other-unit', 'bad-row', 'no-header'].includes(last.code))
     return first
   return new Refusal(first.code, `${last.message};\n${first.message}`, first.details, {
-    remedies: first.remedies,
+    remedies: [...last.remedies, ...first.remedies],
     cause: first,
   })
 }

@@ -2,48 +2,15 @@
 import { getOrInsert } from '../maps.ts'
 import { printable } from '../printable.ts'
 import { excerpt } from '../refusal.ts'
-import { type ListAnswers, mergeAnswers, nameRows, plainValue } from './answers.ts'
+import { mergeAnswers, nameRows, plainValue } from './answers.ts'
 import { formatLines } from './bad-rows.ts'
 import { numberIn, readSize, sizeText } from './extent.ts'
 import type { openGroups } from './groups.ts'
 import { labelOf } from './header-words.ts'
+import type { Doubt, ListLayout, Verdict } from './layout.ts'
 import { guessMark } from './list-amounts.ts'
-import type { Doubt, ListLayout, Verdict } from './reading.ts'
+import type { Group, ListAnswers, Reading } from './question.ts'
 import { hasEntry } from './rival-columns.ts'
-
-/** Rows that something sets apart from the others. */
-export interface Group {
-  /** Its name in an answer, such as `Status=Ready` or `(crossed out)`. */
-  rows: string
-  /** The first of its lines, such as `3, 7-9`. */
-  lines: string
-  count: number
-  sum: string | null
-  /** Whether a person must say if it counts. The others are only shown. */
-  isDoubtful: boolean
-  /** False if it is left out, or held. */
-  counts: boolean
-}
-
-export interface Reading {
-  headerLine: number
-  /** The lines below the header that are no rows. */
-  skippedLines: string
-  /** Each column with the field that is read from it, and its first cell. */
-  columns: { name: string; field: string | null; sample: string }[]
-  /** The fields for which a person can choose a column. */
-  fields: string[]
-  currency: string | null
-  /** The rows that count, and the sum of their amounts as the file has them. */
-  count: number
-  sum: string | null
-  leftOut: { count: number; sum: string | null }
-  /** The table's own last total. */
-  total: string | null
-  groups: Group[]
-  /** The proposed answers that would let held rows count. */
-  pending: ListAnswers
-}
 
 interface Judging {
   judge(fields: readonly string[], line: number): Verdict
@@ -148,7 +115,7 @@ export function describeReading(layout: ListLayout, { judge, proposeFor, exclude
   const { skipped, cells } = body.readExtent()
   const totals = [...cells].filter(([line]) => skipped.get(line) === 'total')
   const total = totals.map(([, fields]) => readSize(fields[amountPlace], mark)).findLast(size => size !== null)
-  const proposals = [...doubts.values()].flatMap(one => (one.isOpen ? proposeFor(one.doubt, 2 * one.count > rows) : []))
+  const proposals = [...doubts.values()].flatMap(one => (one.isOpen ? proposeFor(one.doubt, one.count === rows) : []))
   // Its other rows stay held, so a column is proposed only if all that it holds can count.
   const isStopped = (column: string) =>
     proposals.some(one => one.excludeRows?.some(name => name.startsWith(`${column}=`)))
@@ -180,20 +147,18 @@ const rowsText = (count: number, sum: string | null, currency: string | null): s
 export const groupText = (group: Group, currency: string | null): string =>
   `${printable(group.rows.slice(0, 120))} (${group.count === 1 ? 'line' : 'lines'} ${group.lines}): ${rowsText(group.count, group.sum, currency)}`
 
-/** Returns the sentences about a whole reading: its lines, its sums and its own total. */
-export function listReadingFacts({
-  headerLine,
-  skippedLines,
-  count,
-  sum,
-  leftOut,
-  total,
-  currency,
-}: Reading): string[] {
+/** Returns the sentences about a table's lines and its own total. */
+export const listTableFacts = ({ headerLine, skippedLines, total }: Reading): string[] => [
+  `The header is in line ${headerLine}${skippedLines ? `, and these lines are no rows: ${skippedLines}` : ''}`,
+  ...(total === null ? [] : [`The table's own total is ${total}`]),
+]
+
+/** Returns those, and what counts by this reading. An officer's corrections are not in it. */
+export function listReadingFacts(reading: Reading): string[] {
+  const { count, sum, leftOut, currency } = reading
   return [
-    `The header is in line ${headerLine}${skippedLines ? `, and these lines are no rows: ${skippedLines}` : ''}`,
+    ...listTableFacts(reading),
     `These count: ${rowsText(count, sum, currency)}`,
     ...(leftOut.count > 0 ? [`These do not: ${rowsText(leftOut.count, leftOut.sum, currency)}`] : []),
-    ...(total === null ? [] : [`The table's own total is ${total}`]),
   ]
 }

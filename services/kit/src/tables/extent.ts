@@ -5,6 +5,7 @@ import { headerCandidates, type ListHeader } from './header.ts'
 import { isSectionHeading } from './headings.ts'
 import { type DecimalMark, plainNumber } from './numbers.ts'
 import type { Visit } from './records.ts'
+import { mayBeDeparture, mayStop } from './status-words.ts'
 import type { Table } from './table.ts'
 import { plainDigits, plainWords } from './words.ts'
 
@@ -17,16 +18,30 @@ export interface Shape {
 
 /** Says whether a cell has an address, a phone number or a bank account, also a wrong one. */
 export const isDestination = (cell = ''): boolean =>
-  /^\W*(0x|\d{5})/.test(cell) || (!cell.includes(':') && /(\d\D?){5}/.test(plainDigits(cell)))
+  /0x|^\W*\d{5}/.test(cell) || /(\d\D?){5}/.test(plainDigits(cell).replace(DATES, ''))
+
+/** Says whether a cell has an address or a long number, and nothing else. */
+export const isAccount = (cell: string): boolean =>
+  /^(0x[\da-f]{40}|\+?(\d[ .-]?){9,})$/i.test(plainDigits(cell).trim())
+
+const DATES = /\b(\d\d?([/.-])\d\d?\2\d{2,4}|\d{4}-\d\d-\d\d)\b/g
+
+/** Says whether a cell can be an ID: it has a digit, and no word beside it. */
+export const isId = (cell = ''): boolean => /^(\S*\d\S*|[^\p{L}]*\d[^\p{L}]*)$/u.test(cell.trim())
 
 const TOTAL =
-  /^((sub|sous|grand|gran) ?)?(tota(l|ls|ux|les)|jumla|المجموع|الاجمالي|ድምር|ጠቅላላ)( |$)|^(sum|suma|soma|somme|montant total|valor total|monto total)$/
+  /^((sub|sous|grand|gran) ?)?(tota(l|ls|ux|les)|jumla|المجموع|الاجمالي|ድምር|ጠቅላላ)( |$)|^(sum|somme|montant total|valor total|monto total)$/
 export const saysTotal = (text: string): boolean => TOTAL.test(plainWords(text))
-/** A label, a line to sign on, or the usual words below a table. */
-export const FOOTER = /[:：]|\.{4}|_{3}|…|^((prepared|approved|checked|verified|authori[sz]ed) by|signature|source)\b/i
+/** A line to sign on, or the usual words below a table. */
+const SIGNATURE = /\.{4}|_{3}|…|^((prepared|approved|checked|verified|authori[sz]ed) by|signature|source)\b/i
+export const isFooterCell = (text: string): boolean => SIGNATURE.test(text) || /\p{L} ?[:：](\s|$)/u.test(text)
 
 /** A longer run of lines without a payee is a wrong column, and no footer. */
 const MAX_RUN = 200
+/** More last lines with an amount are people without a number. */
+const MAX_LAST_AMOUNTS = 4
+/** Such as `Rp5.000` or `500F`, in another column of a total. */
+const CURRENCY_AMOUNT = /^\p{L}{1,3}\.?\d{1,3}([.,]\d{2,3})+$|^[\d.,]+\p{L}{1,4}$/u
 const DECIMALS = 36
 
 /** Returns the digits and marks of an amount, without its currency. It is empty if the cell has no one number. */
@@ -44,12 +59,16 @@ export const sizeText = (size: bigint): string => trimDecimal(unscaleDecimal(siz
 
 type Line = Parameters<Visit>
 
+type Kind = 'total' | 'heading' | 'footer'
+
 export interface Extent {
   /** The lines that are no rows. */
-  skipped: Map<number, 'total' | 'heading' | 'footer'>
+  skipped: Map<number, Kind>
   /** The lines after the last payee that could be either. They count as rows. */
   loose: number[]
-  /** The cells of the totals and the headings, by line. */
+  /** Those of the skipped lines whose words are unknown, so that they could say something of the rows. */
+  unsure: number[]
+  /** The cells of the skipped lines. */
   cells: Map<number, readonly string[]>
 }
 
@@ -61,64 +80,84 @@ export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPla
   let extent: Extent | undefined
   const filledOf = (fields: readonly string[]) => fields.map(field => field.trim()).filter(Boolean)
   const hasAmount = (fields: readonly string[]) => numberIn(fields[amountPlace]) !== ''
-  const beginsWithId = (fields: readonly string[]) => /^[^\s:]*\d[^\s:]*$/.test(filledOf(fields)[0] ?? '')
-
-  /** Returns the sums of the rows between two lines, once for each decimal mark by which all can be read. */
-  function addUp(after: number, before: number, skipped: ReadonlyMap<number, unknown>) {
-    const counts = new Map<string, number>()
-    whole.visitRecords(header, (fields, line) => {
-      const cell = fields[amountPlace] ?? ''
-      if (line > after && line < before && !skipped.has(line)) counts.set(cell, (counts.get(cell) ?? 0) + 1)
-    })
-    return sumCells(counts)
-  }
+  /** A number at its beginning, a code or an account shows a person's line. */
+  const hasId = (fields: readonly string[]) =>
+    fields.some(
+      (field, place) =>
+        place !== amountPlace &&
+        /^(?=.*\p{L})\S*\d\S*$|0x/u.test(field.trim()) &&
+        !/^\p{Sc}/u.test(field) &&
+        !CURRENCY_AMOUNT.test(field),
+    ) ||
+    (isId(filledOf(fields)[0]?.replace(DATES, '')) && fields.findIndex(field => field.trim()) !== amountPlace)
 
   /** In any language, the last amount is the total if it is the sum of the others, and its line names no payee. */
   function isBareTotal([fields, line]: Line, { skipped }: Extent): boolean {
-    if (beginsWithId(fields) || !hasAmount(fields)) return false
-    const { count, sums } = addUp(header.headerLine, line, skipped)
+    const counts = new Map<string, number>()
+    whole.visitRecords(header, (row, at) => {
+      const cell = row[amountPlace] ?? ''
+      if (at > header.headerLine && at < line && !skipped.has(at)) counts.set(cell, (counts.get(cell) ?? 0) + 1)
+    })
+    const { count, sums } = sumCells(counts)
     return count > 2 - Number(filledOf(fields).length === 1) && agrees(fields[amountPlace], sums)
   }
 
+  /** @param beside the cells of a row next to these lines */
   function sort(run: readonly Line[], beside: readonly string[], isLast: boolean, found: Extent): void {
-    let isBelowTotal: boolean = false
-    for (const one of run) {
-      const [fields, line] = one
+    let isBelowTotal = false
+    const mayHaveTotal = isLast && run.filter(([fields]) => hasAmount(fields)).length <= MAX_LAST_AMOUNTS
+    function findKind([fields, line]: Line): [kind: Kind, isSure: boolean] | undefined {
       const filled = filledOf(fields)
       const [first = ''] = filled
-      const isAlone = filled.length === 1 && header.names.length > 1 && !beginsWithId(fields)
-      // Other rows have a number in the place of a heading, so it cannot be a name.
-      const isHeading = isAlone && (isSectionHeading(first) || /\d/.test(beside[fields.findIndex(Boolean)] ?? ''))
-      const isFooter: boolean =
-        !hasAmount(fields) && !beginsWithId(fields) && (isBelowTotal || filled.some(text => FOOTER.test(text)))
-      const kind: 'total' | 'heading' | 'footer' | false =
-        saysTotal(first) || (isLast && !isBelowTotal && isBareTotal(one, found))
-          ? 'total'
-          : (isHeading && !isLast) || filled.join() === filledOf(header.names).join()
-            ? 'heading'
-            : isLast && (isFooter || isHeading) && 'footer'
+      const isAlone = filled.length === 1 && header.names.length > 1
+      if (filled.join() === filledOf(header.names).join() || (isAlone && isSectionHeading(first)))
+        return ['heading', true]
+      if (hasId(fields)) return undefined
+      if (saysTotal(first)) return ['total', true]
+      if (hasAmount(fields))
+        return mayHaveTotal && !isBelowTotal && isBareTotal([fields, line], found)
+          ? ['total', !/\p{L}/u.test(first)]
+          : undefined
+      // A line that may stop somebody stays, so that a person reads it.
+      if (filled.some(text => mayStop(text) || mayBeDeparture(text))) return undefined
+      if (isLast && filled.some(text => SIGNATURE.test(text))) return ['footer', true]
+      if (isLast && (isBelowTotal || isFooterCell(first))) return ['footer', false]
+      // Other rows have a number in its place, so it is no name.
+      const isHeading = isAlone && !/\.eth$/.test(first) && /\d/.test(beside[fields.findIndex(Boolean)] ?? '')
+      return isHeading ? [isLast ? 'footer' : 'heading', false] : undefined
+    }
+    for (const one of run) {
+      const [fields, line] = one
+      const [kind, isSure] = findKind(one) ?? []
       isBelowTotal ||= kind === 'total'
-      if (kind) found.skipped.set(line, kind)
-      else if (isLast && !beginsWithId(fields) && (isBelowTotal || !hasAmount(fields))) found.loose.push(line)
-      if (kind && kind !== 'footer') found.cells.set(line, fields)
+      if (kind) {
+        found.skipped.set(line, kind)
+        found.cells.set(line, fields)
+        if (!isSure) found.unsure.push(line)
+      } else if (isLast && !hasId(fields) && (isBelowTotal || !hasAmount(fields))) found.loose.push(line)
     }
   }
 
   function visitFirst(visit: Visit): Extent {
-    const found: Extent = { skipped: new Map(), loose: [], cells: new Map() }
+    const found: Extent = { skipped: new Map(), loose: [], unsure: [], cells: new Map() }
     let run: Line[] = []
     let beside: readonly string[] = []
+    let isLong = false
     function endRun(isLast: boolean): void {
       const lines = run
       run = []
-      sort(lines, beside, isLast && beside.length > 0, found)
+      sort(lines, isLong ? [] : beside, isLast && beside.length > 0 && !isLong, found)
       for (const [fields, line] of lines) if (!found.skipped.has(line)) visit(fields, line)
     }
     whole.visitRecords(header, (fields, line) => {
-      const isHeader = line === header.headerLine
-      if (!isHeader && !hasPayee(fields) && run.length < MAX_RUN) return void run.push([fields, line])
-      if (!isHeader) beside = fields
+      if (line !== header.headerLine && !hasPayee(fields)) {
+        if (run.push([fields, line]) < MAX_RUN) return
+        isLong = true
+        return endRun(false)
+      }
+      if (line !== header.headerLine) beside = fields
       if (run.length > 0) endRun(false)
+      isLong = false
       visit(fields, line)
     })
     endRun(true)
@@ -166,13 +205,13 @@ export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPla
     const everything = sumCells(all).sums
     // A row that cannot be read has its own problem.
     if (everything.length === 0) return
-    let hasAgreed = false
+    let isComplete = false
     for (const [line, fields] of totals) {
       const own = sumCells(parts.get(line) ?? new Map())
-      const candidates = [...own.sums, ...(above.get(line)?.sums ?? []), ...everything]
-      // Below a total that agrees, another can add fees to it.
-      hasAgreed = agrees(fields[amountPlace], candidates) || (hasAgreed && own.count === 0)
-      if (hasAgreed || isLeftOut(line)) continue
+      // Below the total of all rows, another can add fees to it.
+      if (isLeftOut(line) || (isComplete && own.count === 0)) continue
+      isComplete = agrees(fields[amountPlace], everything)
+      if (isComplete || agrees(fields[amountPlace], [...own.sums, ...(above.get(line)?.sums ?? [])])) continue
       const [, sum = 0n] = (own.count > 0 ? own.sums : everything)[0] ?? []
       const what = `the total differs from the sum of the rows, which is ${`${sizeText(sum)} ${unit}`.trim()}`
       throw new Refusal(
@@ -187,12 +226,10 @@ export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPla
   function requireHeaderFirst(): void {
     for (const { headerLine: line, delimiter, fields } of headerCandidates(whole.start)) {
       if (line > header.headerLine) return
-      if (
-        delimiter !== header.delimiter ||
-        !hasPayee(fields) ||
-        !/^[^\p{L}]*\d[^\p{L}]*$/u.test(fields[amountPlace] ?? '')
-      )
-        continue
+      const isFull = filledOf(fields).length >= 0.7 * filledOf(header.names).length
+      const hasFigure =
+        amountPlace === -1 ? fields.some(isAccount) : /^[^\p{L}]*\d[^\p{L}]*$/u.test(fields[amountPlace] ?? '')
+      if (delimiter !== header.delimiter || !hasPayee(fields) || !hasFigure || !isFull) continue
       const what =
         line < header.headerLine
           ? `this payee is above the header: move line ${header.headerLine} to the top`
@@ -201,7 +238,13 @@ export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPla
     }
   }
 
-  return { table, readExtent, requireTotals, requireHeaderFirst }
+  /** Returns the text of the lines below the last row. */
+  function readFooter(): string {
+    const { skipped, cells } = readExtent()
+    return [...cells].flatMap(([line, fields]) => (skipped.get(line) === 'footer' ? fields.join(' ') : [])).join('\n')
+  }
+
+  return { table, readExtent, readFooter, requireTotals, requireHeaderFirst }
 }
 export type Body = ReturnType<typeof openBody>
 
@@ -230,6 +273,8 @@ function agrees(total: string | undefined, sums: readonly Sum[]): boolean {
   return sums.some(([mark, sum]) => {
     const size = readSize(total, mark)
     const decimals = plainNumber(numberIn(total), mark)?.split('.')[1]?.length ?? 0
-    return size !== null && 2n * (size > sum ? size - sum : sum - size) <= 10n ** BigInt(DECIMALS - decimals)
+    if (size === null) return false
+    const gap = size > sum ? size - sum : sum - size
+    return 2n * gap <= 10n ** BigInt(DECIMALS - decimals) && 100n * gap <= sum
   })
 }

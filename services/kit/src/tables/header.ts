@@ -4,7 +4,6 @@ import { excerpt, Refusal } from '../refusal.ts'
 import type { Remedy } from '../remedies.ts'
 import { type Dialect, plainName } from './dialect.ts'
 import { findLabels } from './header-words.ts'
-import type { ColumnForm } from './propose-columns.ts'
 import { recordAt } from './records.ts'
 import type { Role, RoleColumn } from './rival-columns.ts'
 
@@ -53,6 +52,9 @@ export function dialectOf(text: string, isHeader: (names: readonly string[]) => 
     if (isHeader(fields.map(plainName))) return { delimiter, headerLine }
   return null
 }
+
+/** An `id` differs in each row, as a `name` nearly does. A `choice` repeats, as the projects in a list of gifts do. */
+export type ColumnForm = 'address' | 'amount' | 'id' | 'name' | 'donor' | 'choice' | ((cell: string) => boolean)
 
 export interface ColumnSpec {
   /** Its usual headers in small letters, the surest first. */
@@ -130,7 +132,9 @@ export function requireColumns<Column extends string>(
   columns: Columns<Column>,
 ): NamedHeader<Column> {
   if (header?.missing.length === 0) return header
-  const [first] = (header?.missing ?? listColumns(columns)).map(column => columns[column])
+  const first = (header?.missing ?? listColumns(columns))
+    .map(column => columns[column])
+    .find(({ ifMissing }) => ifMissing)
   if (!first?.chosen)
     throw new Refusal('no-column', first?.ifMissing ?? 'there is no header', {}, { remedies: first?.remedies ?? [] })
   throw new Refusal('no-column', `no column is called "${excerpt(first.chosen)}": check the name in the header`)

@@ -2,16 +2,18 @@
 
 import { getOrInsert } from '../maps.ts'
 import { excerpt, quoteNames, Refusal } from '../refusal.ts'
-import { type KeptAnswers, type ListAnswers, mergeAnswers, openKept } from './answers.ts'
+import { type KeptAnswers, mergeAnswers, nameLine, openKept } from './answers.ts'
 import { proposing, type Trial } from './ask-once.ts'
 import { type BadRow, formatLines, MAX_BAD_ROWS, refuseBadRows } from './bad-rows.ts'
 import { findCurrencies, listCurrencies } from './currencies.ts'
 import { isDestination, openBody } from './extent.ts'
 import { type Columns, findColumns, type ListHeader, listColumns, type NamedHeader, requireColumns } from './header.ts'
 import { labelOf } from './header-words.ts'
+import type { Doubt, ListLayout } from './layout.ts'
 import { createSplitCheck, requireWholeAmounts, SPLIT_AMOUNT } from './list-amounts.ts'
 import { guessHeader, proposeColumns } from './propose-columns.ts'
-import { type Doubt, describeMark, type ListLayout, openReading } from './reading.ts'
+import type { ListAnswers } from './question.ts'
+import { describeMark, openReading } from './reading.ts'
 import type { Visit } from './records.ts'
 import { describeRivals, type RoleColumn } from './rival-columns.ts'
 import { chooseSheet, type ListWarning } from './sheets.ts'
@@ -41,6 +43,8 @@ export interface ListSpec<Column extends string> extends RowLimit {
   readsStatuses?: boolean | 'of gifts'
   /** The symbols of the tokens that the amounts can be in. A title that names another currency then stops the list. */
   symbols?: readonly string[]
+  /** As in `ListLayout`. */
+  hasPayers?: boolean
   /** Finds a header that the names of `columns` do not show. */
   findHeader?(text: string): NamedHeader<Column> | null
   /** Says whether a line names somebody. The default is that it has an account. */
@@ -137,7 +141,7 @@ function requireUnit(
     ? new Refusal('other-currency', `line ${line}: the header "${excerpt(amountHeader)}" ${what}`, { line })
     : new Refusal(
         'other-currency',
-        `the text above the header ${what}. If they are in ${symbol}, write "(${symbol})" behind their header`,
+        `the text above or below the table ${what}. If they are in ${symbol}, write "(${symbol})" behind their header`,
         { line: 1 },
       )
 }
@@ -178,6 +182,7 @@ export function openList<Column extends string>(
     fields: new Map([...places].filter(([column]) => columns[column].names.length > 0)),
     amountField: findField('amount'),
     currency: spec.symbols?.length === 1 ? spec.symbols[0] : undefined,
+    hasPayers: spec.hasPayers,
     decimalMark: options.decimalMark ?? (isWorkbook ? '.' : undefined),
     roles: listRoles(header, columns, spec),
     settled: read,
@@ -199,7 +204,7 @@ export function openList<Column extends string>(
     const isSplit = createSplitCheck(header, recordsBelow(body.table, header), isWorkbook ? -1 : amountPlace)
     if (!onDoubt) {
       body.requireHeaderFirst()
-      const title = whole.start.split('\n', headerLine - 1).join('\n')
+      const title = [...whole.start.split('\n', headerLine - 1), body.readFooter()].join('\n')
       if (amountPlace !== -1)
         requireUnit(title, names[amountPlace] ?? '', headerLine, spec.symbols, findPlace('token') !== -1)
     }
@@ -219,6 +224,20 @@ export function openList<Column extends string>(
         })
     }
 
+    const { unsure, cells } = body.readExtent()
+    const unread = onDoubt ? [] : unsure.filter(line => !reading.isLineLeftOut(line))
+    for (const line of unread) {
+      const text = excerpt(`${cells.get(line)?.find(Boolean)}`)
+      bad.push({
+        line,
+        refusal: new Refusal(
+          'marked-row',
+          `line ${line}: "${text}" seems to be no row: check that it changes nothing`,
+          { line },
+        ),
+      })
+    }
+
     function findDoubt({ line, fields }: ListRow<Column>): Refusal | undefined {
       const { doubts } = reading.judge(fields, line)
       if (doubts[0]?.kind !== 'heading' && isSplit(fields)) {
@@ -233,9 +252,13 @@ export function openList<Column extends string>(
     }
     function refuse(): void {
       try {
-        refuseBadRows(bad, onDoubt ? [] : [...doubtful])
+        refuseBadRows(
+          bad.sort((a, b) => a.line - b.line),
+          onDoubt ? [] : [...doubtful],
+        )
       } catch (error) {
-        const proposals = [...groups.values()].map(({ doubt, count }) => reading.proposeFor(doubt, 2 * count > rows))
+        const proposals = [...groups.values()].map(({ doubt, count }) => reading.proposeFor(doubt, count === rows))
+        if (unread.length > 0) proposals.push({ excludeRows: unread.map(nameLine) })
         throw proposing(error as Refusal, () => proposals.reduce(mergeAnswers, reading.proposeForRivals())) // it throws nothing else
       }
     }

@@ -1,16 +1,13 @@
 /** Proposes columns whose headers are unknown, by what their cells look like. A person confirms each proposal. */
 import { max } from '../bigint.ts'
 import { findCurrencies } from './currencies.ts'
-import { numberIn, readSize, saysTotal } from './extent.ts'
-import { headerCandidates, type ListHeader } from './header.ts'
+import { isAccount, numberIn, readSize, saysTotal } from './extent.ts'
+import { type ColumnForm, headerCandidates, type ListHeader } from './header.ts'
 import { headerWith, isRemarks, labelOf, namesCount, namesMoney, namesOtherNumber } from './header-words.ts'
 import { guessMark } from './list-amounts.ts'
 import { readRecords } from './records.ts'
 import { ADDRESS, DATE } from './rival-columns.ts'
 import { plainDigits } from './words.ts'
-
-/** An `id` differs in each row, as a `name` nearly does. A `choice` repeats, as the projects in a list of gifts do. */
-export type ColumnForm = 'address' | 'amount' | 'id' | 'name' | 'donor' | 'choice' | ((cell: string) => boolean)
 
 /** The first rows show what a column is. */
 const MAX_LENGTH = 65_536
@@ -67,7 +64,8 @@ export function proposeColumns<Field extends string>(
   const width = records.map(widthOf).sort((a, b) => b - a)[Math.floor(records.length / 3)] ?? 0
   const rows = records.filter(fields => widthOf(fields) > 0.7 * width && !saysTotal(fields.find(Boolean) ?? ''))
   const others = records.filter(fields => !rows.includes(fields))
-  if (rows.length === 0) return {}
+  // The first person of a list without a header is not to be proposed as one.
+  if (rows.length === 0 || header.names.some(isAccount)) return {}
   let open = [...header.names.keys()]
     .filter(place => !taken.includes(place) && !/^\s*_/.test(header.names[place] ?? ''))
     .map((place): Profile => {
@@ -76,7 +74,9 @@ export function proposeColumns<Field extends string>(
     })
   const isRunning = ({ cells }: Profile) =>
     share(cells, cell => /^\d{1,4}\.?$/.test(cell)) === 1 &&
-    cells.every(cell => Number.parseInt(cell, 10) <= records.length)
+    cells.length > 1 &&
+    cells.every((cell, n) => [1, Number.parseInt(cells[n - 1] ?? '0', 10) + 1].includes(Number.parseInt(cell, 10))) &&
+    cells[1] !== '1'
   const isText = (cell: string) => /\p{L}/u.test(cell) && !/\d{3}/.test(cell)
   const isEmail = (cell: string) => /^\S+@\S+$/.test(cell) || ADDRESS.test(cell)
   const meanLength = ({ cells }: Profile) => cells.join('').length / cells.length

@@ -4,60 +4,18 @@
  */
 import { getOrInsert } from '../maps.ts'
 import { excerpt, Refusal } from '../refusal.ts'
-import { type Kept, type ListAnswers, mergeAnswers, nameRows, plainValue } from './answers.ts'
-import { describeReading, MAX_VALUES, type Reading } from './describe.ts'
-import type { Body } from './extent.ts'
+import { type Kept, mergeAnswers, nameRows, plainValue } from './answers.ts'
+import { describeReading, MAX_VALUES } from './describe.ts'
 import { openGroups } from './groups.ts'
-import type { ListHeader } from './header.ts'
 import { findLabels, labelOf } from './header-words.ts'
 import { followHeadings } from './headings.ts'
-import type { DecimalMark } from './numbers.ts'
-import { findRivals, type Rival, type RoleColumn, readChoice } from './rival-columns.ts'
-import { createStatusCheck, type Objection, ofRemark, type StatusOptions } from './statuses.ts'
+import type { Doubt, ListLayout, Verdict } from './layout.ts'
+import type { ListAnswers, Reading } from './question.ts'
+import { findRivals, isOtherMethod, type Rival, readChoice } from './rival-columns.ts'
+import { isApproval, mayStop, needsNoAnswer } from './status-words.ts'
+import { createStatusCheck, ofRemark } from './statuses.ts'
 import { recordsBelow } from './table.ts'
-import { plainWords } from './words.ts'
-import { COMMENT, type Mark, NO_CHECKSUM, type RowMarks, withoutDecoration } from './workbook-marks.ts'
-
-export interface ListLayout {
-  header: ListHeader
-  body: Body
-  marks: RowMarks
-  /** The place of each field that is read. */
-  fields: ReadonlyMap<string, number>
-  /** The field whose cells are added up. */
-  amountField: string | undefined
-  currency?: string | undefined
-  /** Left out, the cells show it. */
-  decimalMark?: DecimalMark | undefined
-  roles: readonly RoleColumn[]
-  /** The places of columns that are read, or that need no look. */
-  settled: readonly number[]
-  /** Those that the reader has found by its own rules. */
-  rivals?: readonly Rival[]
-  statuses?: StatusOptions | undefined
-  /** Returns what only this kind of list sets apart, such as a gift that is there twice. */
-  markRow?: ((fields: readonly string[], line: number) => Mark | undefined) | undefined
-}
-
-/** Why a row does not count unasked. A `new-value` is one that the earlier files did not have in a column that chooses rows. */
-export interface Doubt extends Omit<Objection, 'kind'> {
-  kind: Objection['kind'] | 'mark' | 'heading' | 'new-value'
-  /** The cell, or the mark's value. */
-  value: string
-  /** Its group, as `nameRows` spells it. */
-  rows: string
-}
-
-export interface Verdict {
-  /** The person has said that the row does not count. */
-  isLeftOut: boolean
-  /** The doubts that no answer has ended. */
-  doubts: readonly Doubt[]
-  /** All doubts, also those that are answered. */
-  all: readonly Doubt[]
-  /** What its statuses and remarks say. Ledgers hold hashes of these. */
-  said: readonly Objection[]
-}
+import { COMMENT, type Mark, NO_CHECKSUM, withoutDecoration } from './workbook-marks.ts'
 
 const NONE: readonly never[] = []
 const CLEAR: Verdict = { isLeftOut: false, doubts: NONE, all: NONE, said: NONE }
@@ -70,12 +28,14 @@ const BELOW = '(below line)'
 /** These rivals are answered for their column, because their cells change with each file. */
 const isAboutColumn = ({ role }: Rival): boolean => role === 'account' || role === 'amount'
 /** These are asked for each file. */
-const isAboutFile = ({ role }: Rival): boolean => role === 'receipt' || role === 'refund' || role === 'deduction'
+const isAboutFile = ({ role }: Pick<Rival, 'role'>): boolean =>
+  role === 'receipt' || role === 'refund' || role === 'deduction'
 /** Only an answer that names their very value lets these rows count. */
-const isGrave = ({ kind }: Doubt): boolean => kind === 'excluded' || kind === 'departure'
+export const isGrave = ({ kind, value }: Doubt): boolean =>
+  kind === 'excluded' || kind === 'departure' || ((kind === 'remark' || kind === 'unknown-status') && mayStop(value))
 
-/** With one of these words, the proposal is that a remark's rows do not count. The row is doubtful without them too. */
-const MAY_STOP = /\b(paid|hold|wait|not|never|stop|duplicate|twice|bounced|refund\w*|cancel\w*|compromised|wrong)\b/
+/** Says whether a comment or a remark has no word that could stop its row. */
+const isMild = (text: string): boolean => ofRemark(text) === 'remark' && !mayStop(text)
 
 /** @throws Refusal `no-column` for an answer about a column that the list lacks */
 export function openReading(layout: ListLayout, answers: ListAnswers, kept: Kept) {
@@ -150,9 +110,7 @@ export function openReading(layout: ListLayout, answers: ListAnswers, kept: Kept
     const { kind, place, column, value } = doubt
     if (included.hasLine(line)) return true
     if (place === -1)
-      return column === COMMENT && ofRemark(value) !== 'remark'
-        ? included.hasValue(column, value)
-        : included.has(column, value)
+      return column === COMMENT && !isMild(value) ? included.hasValue(column, value) : included.has(column, value)
     if (isGrave(doubt)) return included.hasValue(place, value)
     if (ignored.includes(place) || included.has(place, value)) {
       const one = getOrInsert(accepted, place, () => ({ values: new Set<string>(), isRemark: doubt.isRemark }))
@@ -164,6 +122,9 @@ export function openReading(layout: ListLayout, answers: ListAnswers, kept: Kept
     return kept.hasKind('remark', column) && isKept('remark', doubt)
   }
 
+  const fine = new Map<string, boolean>()
+  const isFine = (text: string) => text.length < 20 && getOrInsert(fine, text, needsNoAnswer)
+
   function judge(fields: readonly string[], line: number): Verdict {
     const rowMarks = listMarks(fields, line)
     const said = statuses?.check(fields) ?? NONE
@@ -172,9 +133,11 @@ export function openReading(layout: ListLayout, answers: ListAnswers, kept: Kept
     const cell = (place: number) => fields[place]?.trim().replace(/\s+/g, ' ') ?? ''
     const all = [
       ...rowMarks.map(ofMark),
-      ...said.map(one => ({ ...toDoubt(one.kind, one.place, cell(one.place)), ...one })),
+      ...said.flatMap(one => (isFine(one.text) ? [] : { ...toDoubt(one.kind, one.place, cell(one.place)), ...one })),
       ...notes.flatMap(place =>
-        ofRemark(cell(place)) && !said.some(one => one.place === place) ? toDoubt('remark', place, cell(place)) : [],
+        ofRemark(cell(place)) && !isFine(cell(place)) && !said.some(one => one.place === place)
+          ? toDoubt('remark', place, cell(place))
+          : [],
       ),
       ...choices.flatMap(place =>
         isKept('choice', { column: label(place), value: cell(place) }) ? [] : toDoubt('new-value', place, cell(place)),
@@ -183,20 +146,24 @@ export function openReading(layout: ListLayout, answers: ListAnswers, kept: Kept
     return { isLeftOut, said, all, doubts: isLeftOut ? NONE : all.filter(one => !isAccepted(one, line)) }
   }
 
-  /** Returns the answer that Nexus proposes for a row's doubt. @param isCommon most rows have the same one */
+  /** Returns the answer that Nexus proposes for a row's doubt. @param isCommon all rows have the same one */
   function proposeFor(doubt: Doubt, isCommon: boolean): ListAnswers {
     const { kind, column, value, rows } = doubt
-    const isMild =
-      (kind === 'remark' || column === COMMENT) && ofRemark(value) === 'remark' && !MAY_STOP.test(plainWords(value))
-    if (column === NO_CHECKSUM || (column === COMMENT && isMild)) return { includeRows: [rows] }
-    return isMild || (kind === 'unknown-status' && isCommon) ? { ignoreColumn: [column] } : { excludeRows: [rows] }
+    if (column === NO_CHECKSUM || (column === COMMENT && isMild(value))) return { includeRows: [rows] }
+    const isHarmless = kind === 'remark' ? isMild(value) : kind === 'unknown-status' && isCommon && !isGrave(doubt)
+    return isHarmless ? { ignoreColumn: [column] } : { excludeRows: [rows] }
   }
 
   function proposeForRival({ role, place }: Rival): ListAnswers {
     const column = label(place)
-    if (role === 'receipt' || role === 'refund') return { excludeRows: [column] }
-    const values = role === 'mark' || role === 'network' ? listValues(place, MAX_VALUES) : []
-    const out = values.filter(value => (role === 'network' ? values.length > 1 : readChoice(column, value) === false))
+    const isPremium = role === 'receipt' && layout.hasPayers
+    if (isAboutFile({ role }) && !isPremium) return { excludeRows: [column] }
+    const values = role === 'mark' || role === 'network' || isPremium ? listValues(place, MAX_KEPT) : []
+    const out = values.filter(value => {
+      if (role !== 'mark') return isPremium ? value === '' : values.length > 1
+      if (values.some(isApproval)) return !isApproval(value)
+      return isOtherMethod(column, value) || readChoice(column, value, layout.hasPayers) === false
+    })
     return out.length > 0 ? { excludeRows: out.map(value => nameRows(column, value)) } : { ignoreColumn: [column] }
   }
 
@@ -216,7 +183,8 @@ export function openReading(layout: ListLayout, answers: ListAnswers, kept: Kept
     for (const place of [...names.keys()].filter(one => !settled.includes(one) && isChoice(one))) {
       const column = label(place)
       const values = listValues(place, MAX_KEPT)
-      const isGood = (value: string) => readChoice(column, value) ?? (isAnswered(place) && !excluded.has(place, value))
+      const isGood = (value: string) =>
+        readChoice(column, value, layout.hasPayers) ?? (isAnswered(place) && !excluded.has(place, value))
       // A column of other values, such as "Paid by", chooses no rows.
       if (!isAnswered(place) && !values.every(isGood)) continue
       for (const value of values.filter(isGood)) into.addValue('choice', column, plainValue(value))
@@ -250,6 +218,7 @@ export function openReading(layout: ListLayout, answers: ListAnswers, kept: Kept
     /** Says only whether the person has left a row out, which is quicker than `judge`. */
     isLeftOut: (fields: readonly string[], line: number): boolean =>
       answers.excludeRows?.length ? excluded.hasRow(fields, line, listMarks(fields, line)) : false,
+    isLineLeftOut: excluded.hasLine,
     requireTotals: (unit?: string) => body.requireTotals(excluded.hasLine, unit),
     listKept,
     describe,
@@ -272,6 +241,6 @@ const MARKS: Readonly<Record<string, string>> = {
   '(no checksum)':
     'the address has no checksum and is not known, so a typing error would lose the money: compare it with its source',
   '(repeated)': 'the row repeats the transaction of an earlier one',
-  '(anonymous)': 'the gift is anonymous, so it draws no match',
+  '(anonymous)': 'the donation is anonymous, so it draws no match',
   '(loose)': 'the line stands below the last payee, and names none',
 }

@@ -2,7 +2,7 @@
 
 import { excerpt } from '../refusal.ts'
 import { headerWith, labelOf, namesCount, namesMoney, namesOtherNumber, namesText, wordsOf } from './header-words.ts'
-import { isAboutRelative, isNo, isYes } from './status-words.ts'
+import { isAboutRelative, isActive, isApproval, isNo, isYes } from './status-words.ts'
 import type { EachRecord } from './table.ts'
 import { isPlaceholder, latinDigits, plainWords, wordSet } from './words.ts'
 
@@ -36,19 +36,29 @@ const namesToken = headerWith(
   'token, currency, ccy, coin, symbol, denomination, devise, monnaie, moneda, moeda, sarafu, العملة',
 )
 const namesTokenDetail = headerWith('type, id, decimals, price, rate, amount')
-const countsByYes = headerWith('decision, verdict, pay, approved, approval, include, included, selected')
-const countsByNo = headerWith('remove, paid, hold, skip')
-const namesMark = (header: string): boolean => countsByYes(header) || countsByNo(header)
+const namesMark = headerWith(
+  'decision, verdict, remove, paid, pay, approved, approval, hold, skip, include, included, selected',
+)
+const asksIfApproved = wordSet('approved, is approved, approval, pay, to pay, to be paid, include, included, selected')
+const countsByYes = headerWith(
+  'decision, verdict, approved, approval, include, included, selected, verified, validated, confirmed',
+)
+const countsByNo = headerWith(
+  'remove, hold, skip, not, don, dont, never, stop, refused, rejected, denied, duplicate, already',
+)
+const namesPaid = headerWith('paid, received, payé, payée, pagado, pago')
 
-/** Returns whether a cell under a header such as "Approved?" or "Paid" lets its row count, or undefined if the two do not say. */
-export function readChoice(header: string, text: string): boolean | undefined {
-  const answer = readYesOrNo(text)
-  if (countsByNo(header)) return text === '' || (answer === undefined ? undefined : answer === 'no')
-  // "Do not pay" has a word that lets rows count.
-  if (!countsByYes(header) || isDenial(header)) return undefined
-  return text !== '' && (answer === undefined ? undefined : answer === 'yes')
+/**
+ * Returns whether a cell under a header such as "Approved?" or "Paid" seems to let its row count, or undefined if the two do not say.
+ * @param hasPayers the people of the list pay a premium
+ */
+export function readChoice(header: string, text: string, hasPayers = false): boolean | undefined {
+  const answer = text === '' ? 'no' : readYesOrNo(text)
+  if (answer === undefined) return undefined
+  if (asksIfApproved(header) || (hasPayers && namesPaid(header) && !/\bnot\b/i.test(header))) return answer === 'yes'
+  if (countsByNo(header) || namesPaid(header)) return answer === 'no'
+  return countsByYes(header) ? answer === 'yes' : undefined
 }
-const isDenial = headerWith('not, no, non, don, dont, never, stop, refused, denied, pending, needs, awaiting')
 const namesOtherMark = headerWith('consent, photo, has, have, does, do, own, owns')
 /** An entry here says that somebody was paid already, or has paid a premium. */
 export const namesReceipt = (header: string): boolean =>
@@ -129,7 +139,7 @@ function watchAmounts(isMoney: boolean): Watch {
   }
 }
 
-/** Where no column of marks is read, one of yes and no could choose the rows. It cannot if all rows have the answer that counts. */
+/** Where no column of marks is read, one of yes and no could choose the rows. It cannot if all rows are approved. */
 function watchChoice(header: string): Watch {
   const seen = new Set<string | undefined>()
   return {
@@ -138,7 +148,8 @@ function watchChoice(header: string): Watch {
     },
     isRival: () =>
       !seen.has(undefined) &&
-      (seen.size > 1 || (namesMark(header) && [...seen].some(one => one && !readChoice(header, one)))),
+      (seen.size > 1 ||
+        (namesMark(header) && !seen.has('') && seen.size > 0 && !(seen.has('yes') && asksIfApproved(header)))),
   }
 }
 
@@ -168,8 +179,8 @@ const namesTrait = headerWith(
 )
 
 /** Watches a column for what some rows alone may say, in whichever language. */
-function watchEntries(header: string): Watch | null {
-  if (namesPayment(header)) return watchPart('receipt', text => DATE.test(text) || HASH.test(text))
+function watchEntries(header: string): Watch[] {
+  if (namesPayment(header)) return [watchPart('receipt', text => DATE.test(text) || HASH.test(text))]
   const isKnown = [
     namesTrait,
     namesText,
@@ -180,11 +191,27 @@ function watchEntries(header: string): Watch | null {
     namesOtherMark,
     namesAccount,
   ]
-  if (header.trim() === '' || isKnown.some(names => names(header))) return null
-  return watchPart('note', text => DATE.test(text) || (/\p{L}/u.test(text) && !ADDRESS.test(text)))
+  if (header.trim() === '' || isKnown.some(names => names(header))) return []
+  return [watchStatuses(), watchPart('note', text => DATE.test(text) || (/\p{L}/u.test(text) && !ADDRESS.test(text)))]
+}
+
+/** A column of statuses has few values. */
+const MAX_STATUSES = 10
+
+/** Watches for a column that approves some rows, and says something else of others. */
+function watchStatuses(): Watch {
+  const seen = new Set<string>()
+  return {
+    see: text => void (text === '' || seen.size > MAX_STATUSES || seen.add(text)),
+    isRival: () => seen.size <= MAX_STATUSES && [...seen].some(isApproval) && ![...seen].every(isActive),
+  }
 }
 
 const METHODS = [/\b(cash|especes|efectivo|dinheiro|taslimu)\b/, /\b(cheque|check)\b/, /\b(bank|banque|banco|eft)\b/]
+
+/** Says whether a cell names cash, a cheque or a bank as the method of payment. */
+export const isOtherMethod = (header: string, text: string): boolean =>
+  namesMethod(header) && METHODS.some(method => method.test(plainWords(text)))
 
 /** One list is paid in one way. All that is not cash, a cheque or a bank counts as one way, as "M-Pesa" and "Airtel" do. */
 function watchMethods(): Watch {
@@ -246,8 +273,8 @@ export function findRivals(
     settled.includes(place) || /^\s*_/.test(name)
       ? []
       : roles.flatMap(column => {
-          const isOpen = ['mark', 'refund'].includes(column.role) && column.place === -1
-          return [watch(name, column, names[column.place]), isOpen && watchEntries(name)].flatMap(one =>
+          const isOpen = column.role === 'mark' && column.place === -1
+          return [watch(name, column, names[column.place]), ...(isOpen ? watchEntries(name) : [])].flatMap(one =>
             one ? { ...one, rival: { place, role: one.role ?? column.role, readPlace: column.place } } : [],
           )
         }),
@@ -257,7 +284,11 @@ export function findRivals(
   eachRecord(fields => {
     for (const { see, rival } of watched) see(read(fields[rival.place]), read(fields[rival.readPlace]))
   })
-  const rivals = watched.flatMap(({ isRival, rival }) => (isRival() ? rival : []))
+  const all = watched.flatMap(({ isRival, rival }) => (isRival() ? rival : []))
+  // The number of a receipt can look like an amount.
+  const rivals = all.filter(
+    ({ place, role }) => role === 'receipt' || !all.some(one => one.place === place && one.role === 'receipt'),
+  )
   return rivals.filter((one, n) => rivals[n - 1]?.place !== one.place)
 }
 
@@ -268,7 +299,7 @@ const HOLDS: Readonly<Record<Rival['role'], string>> = {
   token: 'name another token or currency',
   mark: 'say which rows count',
   receipt: 'say who was paid already',
-  refund: 'say which gifts went back',
+  refund: 'say which donations went back',
   network: 'name another network, and an address can have another owner there, or none',
   note: 'hold remarks',
 }

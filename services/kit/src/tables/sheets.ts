@@ -18,6 +18,7 @@ export interface ListWarning {
     | 'similar-rows'
     | 'kept-changes'
     | 'no-ids'
+    | 'skipped-lines'
   message: string
 }
 

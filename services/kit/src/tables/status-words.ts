@@ -12,7 +12,6 @@ export const STATUS_HEADERS = {
 
 export const isActive = wordSet(
   'active, alive, living, current, member, active member, valid, verified, validated, confirmed, approved, accepted, registered, enrolled, included',
-  'ready, ready to pay, ready for payment, to pay, to be paid, unpaid, not paid, à payer, por pagar, a pagar',
   'selected, eligible, insured, new, renewed, renewal, ok, yes, y, true, hai, ndiyo, ndio, actif, vivant, vivante, validé, approuvé, approuvée, oui',
   'activo, activa, vivo, viva, vigente, aprobado, aprobada, sí',
   'ativo, ativa, aprovado, aprovada, válido, válida, validado, inscrito, inscrita, registado, registrado, elegível, membro, sim',
@@ -139,7 +138,7 @@ const isCopy = wordSet('duplicate, doublon, duplicado, duplicada, مكرر')
 const DEATH_MARKS = [
   /^(the late|marehemu|(ال)?مرحومة?|المغفور لها?|(el|la) difunt[oa]|[oa] falecid[oa])\s+\p{L}/iu,
   /^[†✝]|[\s(a-z][†✝]\)?$/i,
-  /(\sR\.I\.P\.?|\(R\.?I\.?P\.?\)|[,–-] RIP)$/i,
+  /(\sR\.I\.P\.?|\(R\.?I\.?P\.?\)|[\s(]q\.?e\.?p\.?d\.?\)?|[,–-] RIP)$/i,
 ]
 /** Late, Feu and Rip are also names, so they count only beside two other words. */
 const DOUBTFUL_MARKS = [/^(late|feue?)\.?\s+\S+\s+\S/i, /\S\s+\S+\s+RIP$/, /(\((late|feue?)\)|\s[-–] late)$/i]
@@ -150,10 +149,21 @@ export function findDeathMark(name: string): 'sure' | 'doubtful' | undefined {
   return DOUBTFUL_MARKS.some(mark => mark.test(name)) ? 'doubtful' : undefined
 }
 
-/** These remarks say that there is nothing to remark. */
-export const saysNothing = wordSet(
-  'none, nil, no comment, no comments, no remarks, néant, ras, ninguna, nenhuma, hakuna',
+/** These remarks and statuses say nothing against a row. */
+export const needsNoAnswer = wordSet(
+  'none, nil, no comment, no comments, no remarks, néant, ras, ninguna, nenhuma, hakuna, ready to pay, ready for payment',
 )
+
+/** Beside one of these, the other values of a column are statuses too, whatever its header is. */
+export const isApproval = wordSet(
+  'approved, accepted, validated, verified, confirmed, active, validé, validée, approuvé, approuvée, actif',
+  'aprobado, aprobada, activo, activa, aprovado, aprovada, validado, ativo, ativa, مقبول, معتمد',
+)
+
+const MAY_STOP =
+  /\b(paid|unpaid|sent|received|disbursed|completed|hold|wait|not|never|longer|stop|duplicate|twice|bounced|refund\w*|refused|rejected|ineligible|cancel\w*|compromised|wrong|payee?s?|rembourse\w*|annule\w*|doublon|pagad[oa]|pag[oa]|cobr(o|ad[oa])|reembols\w*|duplicad[oa])\b/
+/** Says whether a remark or a status may mean that its row must not count. Only an answer about this very text lets it. */
+export const mayStop = (text: string): boolean => MAY_STOP.test(plainWords(text.slice(0, MAX_REMARK_LENGTH)))
 
 /** What a column of any name says of a row to pass over. */
 export const saysSkip = wordSet(

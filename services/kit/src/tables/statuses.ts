@@ -15,7 +15,6 @@ import {
   mentionsDeath,
   readDeparture,
   STATUS_HEADERS,
-  saysNothing,
   saysProceed,
   saysSkip,
 } from './status-words.ts'
@@ -105,10 +104,14 @@ const ofPerson: Rule = text => {
   const mark = findDeathMark(text)
   return mark === 'sure' ? 'excluded' : (ofName(text) ?? (mark && 'departure'))
 }
-const ofUnknown: Rule = text => ofText(text) ?? (!isNumber(text) && saysSkip(text) ? 'unknown-status' : undefined)
+/** An unknown header can stand above names. "Late" is no mark there, because it begins too many other texts. */
+const hasDeathMark = (text: string): boolean => findDeathMark(text) !== undefined && !/^late\b/i.test(text)
+const ofUnknown: Rule = text =>
+  ofText(text) ??
+  (isNumber(text) ? undefined : saysSkip(text) ? 'unknown-status' : hasDeathMark(text) ? 'departure' : undefined)
 /** Judges a text that somebody wrote beside a row. */
 export const ofRemark: Rule = text =>
-  isBlank(text) || saysNothing(text) ? undefined : isHeld(text) ? 'excluded' : (ofText(text) ?? 'remark')
+  isBlank(text) ? undefined : isHeld(text) ? 'excluded' : (ofText(text) ?? 'remark')
 const ofStatus: Rule = text =>
   isOut(text) || isNo(text) ? 'excluded' : isOrdinaryStatus(text) ? undefined : (ofText(text) ?? 'unknown-status')
 const ofEligible: Rule = text =>

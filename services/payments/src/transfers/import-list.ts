@@ -2,7 +2,8 @@ import path from 'node:path'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { askOnce } from '@nexus/kit/tables/ask-once'
-import { listReadingFacts, type Reading } from '@nexus/kit/tables/describe'
+import { listTableFacts } from '@nexus/kit/tables/describe'
+import type { Reading } from '@nexus/kit/tables/question'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
@@ -133,7 +134,7 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
       numbers: paysCash(template) ? '' : (usedHeaders(header, template)[targetColumn(template)] ?? ''),
       otherPhones,
       harmless: [...table.reading.keptColumns, ...(request.ignoreColumn ?? []).filter(Boolean)],
-      reading: describeForApprover(table, read, template),
+      reading: describeForApprover(table, template),
     },
   })
   const done = attempt(store, request.isTrial === true, () => {
@@ -165,16 +166,14 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
 }
 
 /** Returns the reading as sentences, if the officer has answered anything. They quote headers and no cell: the remarks have those. */
-function describeForApprover({ header, reading }: Table, { problems }: PeopleRead, template: Template): string[] {
+function describeForApprover({ header, reading }: Table, template: Template): string[] {
   const { mapping, answers } = header
   if (Object.keys(mapping).length + Object.values(answers).flatMap(one => one ?? []).length === 0) return []
-  const described = reading.describe()
   const fields = columnsOf(template).flatMap(column => {
     const name = usedHeaders(header, template)[column]
     return name === undefined ? [] : `${wordOf(column)} "${name}"`
   })
-  const facts = problems.length > 0 || described.total !== null ? listReadingFacts(described) : []
-  return [`The columns are read so: ${fields.join(', ')}`, ...facts]
+  return [`The columns are read so: ${fields.join(', ')}`, ...listTableFacts(reading.describe())]
 }
 
 /** Tells the approver which cells are not those of the file. */

@@ -222,7 +222,7 @@ export function describeNamesake(person: Person, { row, import: number, state }:
     row: person.row,
     kind: 'duplicate',
     column: 'person',
-    problem: `${doubt}. If it is she, ${advice}${lacksId(person) ? ". A row's number serves as its ID" : ''}`,
+    problem: `${doubt}. If it is she, ${advice}${lacksId(person) ? ". The row's phone number or account serves as its ID" : ''}`,
     remedies: [{ name: 'confirmId', value: true, when: 'it is somebody else' }],
   }
 }

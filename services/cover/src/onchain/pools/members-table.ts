@@ -114,6 +114,7 @@ function openMembers(bytes: Uint8Array, { symbol }: Unit, needsSums: boolean, op
       token: { names: [], role: 'token', meaning },
     },
     readsStatuses: true,
+    hasPayers: true,
     symbols: [symbol],
     markRow: ({ cell }) => markUnchecked(cell('account'), options),
   }

@@ -1,7 +1,7 @@
 /** How an officer corrects an uploaded list, of payments or of members. */
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import type { Reading } from '@nexus/kit/tables/describe'
+import type { Reading } from '@nexus/kit/tables/question'
 import { COLUMNS, type Column, wordOf } from '../../people/lists/columns.ts'
 import type { Mapping } from '../../people/lists/header.ts'
 import { type Correction, release } from '../../people/lists/people-table.ts'

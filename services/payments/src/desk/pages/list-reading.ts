@@ -1,14 +1,19 @@
 /** The groups of a list's rows, for which an officer says whether they count. */
 import { html } from '@nexus/kit/markup'
-import { type ListAnswers, mergeAnswers } from '@nexus/kit/tables/answers'
-import { chooseGroup, groupText, listReadingFacts, type Reading } from '@nexus/kit/tables/describe'
+import { mergeAnswers } from '@nexus/kit/tables/answers'
+import { chooseGroup, groupText, listReadingFacts, listTableFacts } from '@nexus/kit/tables/describe'
+import type { ListAnswers, Reading } from '@nexus/kit/tables/question'
 import { button, hidden, type Submission } from '../forms.ts'
 import { type List, listPath } from '../lists.ts'
 import { actions, type Content, folded, quiet, text, when } from '../parts.ts'
 import type { Visit } from '../routes.ts'
 
 /** Each group has a choice, and the form says what that was at first. So only what the officer switches is an answer. */
-export const readingFields = ({ forms }: Pick<Visit, 'forms'>, reading: Reading): Content => [
+export const readingFields = (
+  { forms }: Pick<Visit, 'forms'>,
+  reading: Reading,
+  listFacts = listReadingFacts,
+): Content => [
   reading.groups.map((group, n) => [
     hidden(`group.${n}`, group.rows),
     hidden(`was.${n}`, group.counts ? 'yes' : 'no'),
@@ -22,7 +27,7 @@ export const readingFields = ({ forms }: Pick<Visit, 'forms'>, reading: Reading)
       { value: group.counts ? 'yes' : 'no' },
     ),
   ]),
-  quiet(html`${text(listReadingFacts(reading).join('. '))}.`),
+  quiet(html`${text(listFacts(reading).join('. '))}.`),
 ]
 
 export const groupsForm = (visit: Visit, list: List, reading: Reading): Content =>
@@ -32,7 +37,7 @@ export const groupsForm = (visit: Visit, list: List, reading: Reading): Content 
       visit.forms.form(
         `${listPath(list)}/answers`,
         hidden('groups', 'yes'),
-        readingFields(visit, reading),
+        readingFields(visit, reading, listTableFacts),
         actions(button('Read the list again')),
       ),
     ),

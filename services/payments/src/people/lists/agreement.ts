@@ -31,7 +31,7 @@ const remedy = ({ currency }: Template): string =>
   `. If the amounts are in ${currency}, call their column "amount (${currency})"`
 
 /** Checks the header of the amounts, and the title above it unless the table names its currency itself. @throws Refusal `other-currency`, `ambiguous-number` */
-export function requireHeaderAgrees(header: Header, template: Template): void {
+export function requireHeaderAgrees(header: Header, template: Template, footer: string): void {
   const { names, places, title, headerLine } = header
   const name = names[places.amount[0] ?? -1] ?? ''
   if (name !== '') requireWholeAmounts(name, title, headerLine)
@@ -42,6 +42,9 @@ export function requireHeaderAgrees(header: Header, template: Template): void {
   const above = [...new Set(findCurrencies(title).codes)]
   if (contradicts(above, template.currency))
     throw otherCurrency('the text above the header', above, template, 1, remedy(template))
+  const below = [...new Set(findCurrencies(footer).codes)]
+  if (above.length === 0 && contradicts(below, template.currency))
+    throw otherCurrency('the text below the table', below, template, headerLine, remedy(template))
 }
 
 /** Finds a column of currency codes whose header is unknown, unless the table names its currency elsewhere. @throws Refusal `other-currency` */

@@ -3,10 +3,11 @@ import { readPhone } from '@nexus/kit/destination'
 import { excerpt, Refusal } from '@nexus/kit/refusal'
 import { openKept } from '@nexus/kit/tables/answers'
 import { findLabels } from '@nexus/kit/tables/header-words'
+import type { Doubt } from '@nexus/kit/tables/layout'
 import { hasExtraCells, tidy, visitRows } from '@nexus/kit/tables/list'
 import { createSplitCheck, SPLIT_AMOUNT } from '@nexus/kit/tables/list-amounts'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
-import { type Doubt, type OpenReading, openReading } from '@nexus/kit/tables/reading'
+import { type OpenReading, openReading } from '@nexus/kit/tables/reading'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { plainDigits, withoutDirection } from '@nexus/kit/tables/words'
 import { latinDigits, plainWords } from '../../formats/letters.ts'
@@ -20,7 +21,7 @@ import { explain, toStatusOptions } from './review.ts'
 import { listRivalRules } from './rivals.ts'
 import { requireNoRivals, requireSettled, usedColumns } from './settle-columns.ts'
 import type { ListSheet } from './sheets.ts'
-import { warnOfUnread } from './unread-columns.ts'
+import { warnOfSkipped, warnOfUnread } from './unread-columns.ts'
 
 const MAX_PEOPLE = 1_000_000
 
@@ -42,6 +43,7 @@ export const isRelease = ({ row, column, value }: Correction): boolean =>
 export interface TableChoices {
   amount?: string | undefined
   decimalMark?: DecimalMark | undefined
+  isOfMembers?: boolean | undefined
   /** The column of amounts was chosen by its header, and not by the officer. */
   isAmountGuessed?: boolean | undefined
   corrections?: readonly Correction[] | undefined
@@ -113,6 +115,7 @@ export function readTable(
     fields: new Map(usedColumns(template).map(column => [column, places[column][0] ?? -1])),
     amountField: 'amount',
     currency: template.currency,
+    hasPayers: choices.isOfMembers,
     decimalMark: choices.decimalMark,
     statuses: toStatusOptions(header),
   }
@@ -176,6 +179,7 @@ export function readTable(
     reading,
     findWarnings: () => [
       ...warnOfUnread(text, header, template, [...reading.reviewed, ...findLabels(header.names, [...remarked])]),
+      ...warnOfSkipped(body.readExtent().unsure),
       ...(isByNumber
         ? [{ code: 'no-ids', message: 'the list has no IDs, so each number counts as one person' } as const]
         : []),

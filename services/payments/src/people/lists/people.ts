@@ -26,6 +26,7 @@ import { lostCorrectionFinder } from './lost-corrections.ts'
 import { findOtherPhones } from './other-phones.ts'
 import { type Cell, readTable, type Table, type TableChoices, type TableRow } from './people-table.ts'
 import type { Problem } from './problem.ts'
+import { listBody } from './records.ts'
 import type { Remark } from './remarks.ts'
 import type { RowChange } from './row-changes.ts'
 import { readSheet, type SheetChoices } from './sheets.ts'
@@ -98,7 +99,7 @@ export function readList(
 ): { read: PeopleRead; table: Table; sheet: string | null; warnings: ListWarning[]; otherPhones: string[] } {
   const sheet = readSheet(bytes, template, choices)
   const table = readTable(sheet, template, choices)
-  requireHeaderAgrees(table.header, template)
+  requireHeaderAgrees(table.header, template, listBody(sheet.text, table.header).readFooter())
   requireCodesAgree(sheet.text, table.header, template)
   const readAmount = listAmounts(table, template, choices)
   table.reading.requireTotals(template.currency)

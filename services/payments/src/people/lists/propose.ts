@@ -1,7 +1,8 @@
 /** Proposes the columns of a list of people whose headers leave them open. An officer confirms them. */
 import { readPhone } from '@nexus/kit/destination'
-import type { ListAnswers } from '@nexus/kit/tables/answers'
-import { type ColumnForm, proposeColumns } from '@nexus/kit/tables/propose-columns'
+import type { ColumnForm } from '@nexus/kit/tables/header'
+import { proposeColumns } from '@nexus/kit/tables/propose-columns'
+import type { ListAnswers } from '@nexus/kit/tables/question'
 import { looksLikeIban } from '../../formats/iso20022/iban.ts'
 import { isBank, paysCash, type Template } from '../../formats/template.ts'
 import type { Column } from './columns.ts'

@@ -1,8 +1,7 @@
 import { Refusal } from '@nexus/kit/refusal'
 import type { Remedy } from '@nexus/kit/remedies'
-import type { ListAnswers } from '@nexus/kit/tables/answers'
 import { findReadingQuestion } from '@nexus/kit/tables/ask-once'
-import type { Reading } from '@nexus/kit/tables/describe'
+import type { ListAnswers, Reading } from '@nexus/kit/tables/question'
 import { SheetQuestion } from '@nexus/kit/tables/sheets'
 import type { Column } from './columns.ts'
 

@@ -1,6 +1,6 @@
 /** Reads the records of a list of people. Its checks make several passes over them, and parsing is most of a pass. */
 import type { Dialect } from '@nexus/kit/tables/dialect'
-import { type Body, isDestination, openBody } from '@nexus/kit/tables/extent'
+import { type Body, isDestination, isId, openBody } from '@nexus/kit/tables/extent'
 import { readRecords, type Visit } from '@nexus/kit/tables/records'
 import { recordsBelow } from '@nexus/kit/tables/table'
 import type { Header } from './header.ts'
@@ -33,8 +33,7 @@ export function listBody(text: string, header: Header): Body {
   const known = bodies.get(header)
   if (known?.text === text) return known.body
   const { payee, isDestination: isNumber, amount } = header.shape
-  const hasPayee = (fields: readonly string[]) =>
-    payee === -1 || (isNumber ? isDestination(fields[payee]) : /^[^:]*\d[^:]*$/.test(fields[payee] ?? ''))
+  const hasPayee = (fields: readonly string[]) => payee === -1 || (isNumber ? isDestination : isId)(fields[payee])
   const whole = { start: text, visitRecords: (_: Dialect, visit: Visit) => readAllRecords(text, header, visit) }
   const body = openBody(whole, header, { hasPayee, amountPlace: amount })
   bodies.set(header, { text, body })

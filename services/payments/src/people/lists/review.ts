@@ -2,7 +2,8 @@
 
 import { excerpt } from '@nexus/kit/refusal'
 import { nameLine } from '@nexus/kit/tables/answers'
-import { type Doubt, describeMark } from '@nexus/kit/tables/reading'
+import type { Doubt } from '@nexus/kit/tables/layout'
+import { describeMark, isGrave } from '@nexus/kit/tables/reading'
 import { isHeld, isNo, isYes, readDeparture, saysStop } from '@nexus/kit/tables/status-words'
 import type { StatusOptions } from '@nexus/kit/tables/statuses'
 import { wordSet } from '@nexus/kit/tables/words'
@@ -38,11 +39,10 @@ export function explain(doubt: Doubt, row: number): Omit<Problem, 'row'> {
     return { kind: 'left out', problem: describeMark(doubt), ...(column !== '(hidden)' && { remedies }) }
   }
   if (kind === 'excluded') return { kind: 'not approved', ...explainExclusion(doubt) }
-  // Whether somebody has died is decided for each row.
-  const ofColumn =
-    kind === 'departure'
-      ? []
-      : [{ name: 'ignoreColumn', value: [column], when: 'the whole column is harmless' } as const]
+  // Whether somebody has died or was paid is decided for each row.
+  const ofColumn = isGrave(doubt)
+    ? []
+    : [{ name: 'ignoreColumn', value: [column], when: 'the whole column is harmless' } as const]
   return {
     kind: 'not approved',
     problem: `"${excerpt(column)}" ${DOUBTS[kind]}: read it`,

@@ -1,4 +1,5 @@
 import { excerpt } from '@nexus/kit/refusal'
+import { formatLines } from '@nexus/kit/tables/bad-rows'
 import { findLabels } from '@nexus/kit/tables/header-words'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Template } from '../../formats/template.ts'
@@ -44,3 +45,9 @@ export function warnOfUnread(
     : '. No names were found, so nobody is checked by name: if a column has them, call it "name"'
   return [{ code: 'unread-column', message: `${subject} not read${advice}` }]
 }
+
+/** Names the lines that count as headings, totals or notes, although their words are unknown. */
+export const warnOfSkipped = (lines: readonly number[]): ListWarning[] =>
+  lines.length === 0
+    ? []
+    : [{ code: 'skipped-lines', message: `these lines name no number, and count as no row: ${formatLines(lines)}` }]

@@ -1,15 +1,15 @@
 /** A cooperative's list, which may have no IDs and may be a corrected one. */
 
 import { readPhone } from '@nexus/kit/destination'
-import { refusal } from '@nexus/kit/refusal'
-import { askOnce, findProposal } from '@nexus/kit/tables/ask-once'
+import { type Refusal, refusal } from '@nexus/kit/refusal'
+import { askOnce, findProposal, proposing } from '@nexus/kit/tables/ask-once'
 import { findCurrencies } from '@nexus/kit/tables/currencies'
 import { personKey, phoneId } from '../../formats/same-person.ts'
 import { isBank, type TableTemplate, type Template } from '../../formats/template.ts'
 import { COLUMNS, type Column, headerKey, readFallbackHeader, toListField } from '../../people/lists/columns.ts'
 import type { Mapping } from '../../people/lists/header.ts'
 import type { ListChoices } from '../../people/lists/people.ts'
-import { type FieldChoice, Question } from '../../people/lists/question.ts'
+import { type FieldChoice, type ListQuestion, Question } from '../../people/lists/question.ts'
 import { isScoped, scopedId } from '../../people/register/identity.ts'
 import { readPayees } from '../../transfers/read-payees.ts'
 import type { Objection } from '../reasons.ts'
@@ -101,7 +101,7 @@ function readMemberTable(
       choices.columns?.person === '' ||
       (choices.columns?.person === undefined && id?.candidates.every(one => one === phone?.chosen))
     if (hasNoIds && phone?.isRequired && phone.candidates.length === 0 && !choices.columns?.phone)
-      throw findProposal(error) ? error : noColumn('phone', 'no column of the phone: call it "phone" in the header')
+      throw askForPhone(error, error.question)
     if (!hasNoIds || !phone?.chosen) throw error
     const list = readPayees(folder, bytes, template, {
       ...choices,
@@ -150,6 +150,13 @@ function readContactTable(
 
 const NEEDS_IDS =
   'no column of the ID. A member who bought without an ID has one from her first number, such as tel-254712345678. To change her number, import only her row, with that ID: call it "id" in the header'
+
+/** Leaves the ID out of a question about columns, because a sale can do without it. */
+function askForPhone(error: Question, question: Extract<ListQuestion, { about: 'columns' }>): Refusal {
+  const plain = noColumn('phone', 'no column of the phone: call it "phone" in the header')
+  const proposal = findProposal(error)
+  return proposal ? proposing(new Question({ ...question, message: plain.message }, plain.remedies), proposal) : plain
+}
 
 const noColumn = (column: Column, reason: string) =>
   refusal('no-column', reason, {}, [
