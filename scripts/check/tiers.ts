@@ -24,6 +24,17 @@ export const journeys = findTests('{deep,e2e,more,package,promise,proofs}/**/*')
 /** The CI runs these whatever they cost. */
 const longInCi = findTests('e2e/tour', 'package/install', 'promise/*')
 
+/**
+ * These are recorded at 45 to 59 seconds, and take over a minute on the slower machines of the CI. Shorter tests of the same
+ * packages and pages stay there.
+ */
+const longOnSlowMachines = findTests(
+  'dapp/{decisions,term-sheet}',
+  'deep/feed-upgrade',
+  'more/{bank-payments,react-starter,seven-operators,dapp/complaint,dapp/seats,network/apply}',
+  'services/payout/reconstruct/members',
+)
+
 /** `npm test` runs these whatever they cost. */
 const longInQuick = findTests(
   '{contracts,oracles,project,releases}/**/*',
@@ -60,6 +71,7 @@ export function getTier(file: string, seconds = findSeconds(nameTest(file)) ?? 0
   const quick = hasOnlyLongTests(file) ? 'more' : 'quick'
   if (longInQuick.includes(file)) return quick
   if (longInCi.includes(file)) return 'more'
+  if (longOnSlowMachines.includes(file)) return 'deep'
   if (seconds >= CI_SECONDS || (journeys.includes(file) && imports(file, DEEP_PROGRAMS))) return 'deep'
   return seconds >= QUICK_SECONDS || journeys.includes(file) || imports(file, BROWSER) ? 'more' : quick
 }

@@ -258,6 +258,7 @@ export type NexusErrorCode =
   | 'losses'
   | 'manifest-invalid'
   | 'manifest-unreadable'
+  | 'marked-row'
   | 'may-go-on'
   | 'measurement-unchecked'
   | 'member-absent'
