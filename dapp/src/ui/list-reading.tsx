@@ -47,7 +47,7 @@ export function ListReading({ reading, proposed, confirmed }: ListReadingProps) 
           label={say('table.column', { field })}
           options={[-1, ...columns.keys()]}
           value={findColumn(field)}
-          textOf={n => (columns[n] ? `${columns[n].name} (${columns[n].sample})` : say('table.no-column'))}
+          textOf={n => (columns[n] ? `${columns[n].name} (${columns[n].sample.slice(0, 14)})` : say('table.no-column'))}
           changed={n => change({ columns: { [field]: columns[n]?.name ?? '' } })}
         />
       ))}
