@@ -25,13 +25,16 @@ export const journeys = findTests('{deep,e2e,more,package,promise,proofs}/**/*')
 const longInCi = findTests('e2e/tour', 'package/install', 'promise/*')
 
 /**
- * These are recorded at 45 to 59 seconds, and take over a minute on the slower machines of the CI. Shorter tests of the same
- * packages and pages stay there.
+ * These take over a minute on the slower machines of the CI, where a page's test needs twice its recorded cost. With them, the CI does
+ * not end within its limit. Each path that moves money, and each release, keeps shorter tests in the CI.
  */
 const longOnSlowMachines = findTests(
-  'dapp/{decisions,term-sheet}',
+  'dapp/{decisions,pages,paying,people,rail-proposals,refusals,round-lists,rounds,sale-checks,term-sheet}',
   'deep/feed-upgrade',
-  'more/{bank-payments,react-starter,seven-operators,dapp/complaint,dapp/seats,network/apply}',
+  'more/{bank-payments,react-starter}',
+  'more/dapp/{complaint,dispute,rail,round,seats}',
+  'more/releases/v8-networks',
+  'services/lib/sending/sending',
   'services/payout/reconstruct/members',
 )
 

@@ -81,7 +81,7 @@ describe('the runner of all checks', () => {
   it('gives a file its tier by its cost, and by whether it needs a browser', () => {
     const tiersOf = (name: string) => [1, 59, 60].map(seconds => getTier(`test/${name}.test.ts`, seconds)).join()
     expect(tiersOf('services/cli/seats')).to.equal('quick,more,deep')
-    expect(tiersOf('dapp/pages')).to.equal('more,more,deep')
+    expect(tiersOf('dapp/money')).to.equal('more,more,deep')
     expect(tiersOf('e2e/tour')).to.equal('more,more,more')
     expect(tiersOf('e2e/main-job')).to.equal('more,more,deep')
     expect(getTier('test/dapp/amounts.test.ts')).to.equal('quick')
@@ -139,7 +139,7 @@ describe('the runner of all checks', () => {
     expect(findPace(measured, recorded)).to.equal(0.5)
     expect(findPace(measured.slice(2), recorded)).to.equal(undefined)
     const leaves = (name: string) => [59, 60].map(seconds => leavesCi([name, seconds])).join()
-    expect(['project/check', 'dapp/pages', 'deep/results'].map(leaves)).to.deep.equal([
+    expect(['project/check', 'dapp/money', 'deep/results'].map(leaves)).to.deep.equal([
       'false,false',
       'false,true',
       'false,false',
