@@ -40,6 +40,6 @@ describe('--repeat', () => {
     const token = { address: '0x1111111111111111111111111111111111111111', symbol: 'DAI', decimals: 18 } as const
     const input = { repeat: 'last' } as Parameters<typeof readTableOptions>[0]
     const answer = await readTableOptions(input, { tokens: [token], token, readHistory: async () => [] }).catch(String)
-    expect(answer).to.include('leave out --sheet, --encoding, --ignore-column and --token')
+    expect(answer).to.include('leave out --token')
   })
 })

@@ -51,10 +51,11 @@ describe("a city's list", () => {
     expect(read('ID No.,Household ID,Name\n2100,H7,Ana\n')[0]?.person).to.equal('h7')
   })
 
-  it('is refused with a person twice, or a total', () => {
+  it('is refused with a person twice, and takes no total for a person', () => {
     expect(() => read('person\n7\n007\n')).to.throw('line 3: the person is also on line 2')
     expect(() => read('person\n13\n00 00 13\n')).to.throw('line 3: the person is also on line 2')
-    expect(() => read('person,name\n7,Ana\nTotal,1\n')).to.throw('line 3: a total')
+    for (const total of ['Total,1', 'Total 1,'])
+      expect(read(`person,name\n7,Ana\n${total}\n`), total).to.deep.equal(read('person,name\n7,Ana\n'))
   })
 
   it('is refused with one number in two spellings, and warns if they may be two people', () => {
