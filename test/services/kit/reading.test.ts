@@ -239,6 +239,9 @@ describe('the reading of a table', () => {
       () =>
         READERS.treasuries(csv([HEADER, ...ROWS, cells]), {})
     expect(last('H-009', 'Suma', '', '', '5500')).to.throw('line 6: the account is empty')
+    const bytes = csv([HEADER, ROWS[0], ['Waliofariki'], ...ROWS.slice(1), ['', 'Dora', '', '', '5500']])
+    const sale = readSaleList(root, bytes, { country: 'KE', currency: 'KES' }, {})
+    expect(sale.read.problems.map(({ row }) => row)).to.deep.equal([3, 7])
     expect(last('uuid:9', 'Ben', '', '', '')).to.throw('line 6: the account is empty')
     expect(last('', 'Dora', '', '', '5500')).to.throw('line 6: "Dora" seems to be no row')
   })

@@ -14,6 +14,8 @@ export interface Shape {
   hasPayee(fields: readonly string[]): boolean
   /** The place of the amounts, or -1. */
   amountPlace: number
+  /** The list holds bad rows and asks nothing about them, so a heading or a total in unknown words stays a row. */
+  holdsRows?: boolean
 }
 
 /** Says whether a cell has an address, a phone number or a bank account, also a wrong one. */
@@ -76,7 +78,7 @@ export interface Extent {
  * Returns a table without the lines that are no rows. The first pass over it finds them, so that a long list needs no pass for that.
  * A line that could be a person without a number stays a row: nobody vanishes unseen.
  */
-export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPlace }: Shape) {
+export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPlace, holdsRows }: Shape) {
   let extent: Extent | undefined
   const filledOf = (fields: readonly string[]) => fields.map(field => field.trim()).filter(Boolean)
   const hasAmount = (fields: readonly string[]) => numberIn(fields[amountPlace]) !== ''
@@ -130,6 +132,7 @@ export function openBody(whole: Table, header: ListHeader, { hasPayee, amountPla
       const [fields, line] = one
       const [kind, isSure] = findKind(one) ?? []
       isBelowTotal ||= kind === 'total'
+      if (holdsRows && kind && kind !== 'footer' && !isSure) continue
       if (kind) {
         found.skipped.set(line, kind)
         found.cells.set(line, fields)

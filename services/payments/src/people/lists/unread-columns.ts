@@ -46,7 +46,7 @@ export function warnOfUnread(
   return [{ code: 'unread-column', message: `${subject} not read${advice}` }]
 }
 
-/** Names the lines that count as headings, totals or notes, although their words are unknown. */
+/** Names the lines that count as notes below the table, although their words are unknown. */
 export const warnOfSkipped = (lines: readonly number[]): ListWarning[] =>
   lines.length === 0
     ? []
