@@ -68,7 +68,7 @@ describe('the installed command', () => {
       // Some packages are built into our own code, where a comment names the source of each module.
       const sources = [...new Set(loaded)]
         .filter(url => url.includes('/nexus/dist/code/'))
-        .flatMap(url => readFileSync(new URL(url), 'utf8').match(/^\/\/#region .*/gm) ?? [])
+        .flatMap(url => readFileSync(new URL(url), 'utf8').match(/^\/\/ node_modules\/.*/gm) ?? [])
       const isLoaded = (part: string) =>
         loaded.some(url => url.endsWith(`/dist/${part}`) || url.includes(`/node_modules/${part}/`)) ||
         sources.some(source => source.includes(`node_modules/${part}/`))

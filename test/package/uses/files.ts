@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { appendFileSync, copyFileSync, mkdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { Client } from '@modelcontextprotocol/client'
@@ -13,6 +13,7 @@ import { openWorkbook } from '../../support/spreadsheet.ts'
 import type { Use } from './use.ts'
 
 const LIE = 'services/practice/src/world/run-lie.js'
+const MIRRORED = 'services/practice/src/world/run-mirrored.js'
 
 /** Tasks that need no chain and no server. */
 export const withFiles: readonly Use[] = [
@@ -109,6 +110,16 @@ export const withFiles: readonly Use[] = [
       const program = path.resolve(command, '../../nexus/dist', LIE)
       execFileSync(process.execPath, [program, weather, 'one'], { cwd: at(), env })
       expect(read('node/one.json')).to.contain(`${weather}/forged`)
+    },
+  },
+  {
+    title: 'looks for the mirrors of a network in the practice world',
+    loads: [MIRRORED],
+    async run({ at, command, env }) {
+      copyFileSync('test/services/deploy/stored/testnet/manifest.json', at('manifest.json'))
+      const program = path.resolve(command, '../../nexus/dist', MIRRORED)
+      const { stderr } = spawnSync(process.execPath, [program], { cwd: at(), env, encoding: 'utf8' })
+      expect(stderr).to.contain('error: the network has no mirror')
     },
   },
   {
