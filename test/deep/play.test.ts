@@ -269,6 +269,7 @@ describe('the demo, played without a wallet', function () {
   it('has a credential to verify', async () => {
     await visit()
     await page.goto(`${up.document.web}#/credential`)
+    await page.locator('.credential input[type=file]').waitFor() // before that, the button downloads the file
     await press('Open the sample file')
     await page.getByRole('heading', { name: 'This credential is valid' }).waitFor()
     await page.getByText('Example Review Board').waitFor()

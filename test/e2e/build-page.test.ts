@@ -98,7 +98,8 @@ describe("a builder's own cover on the demo's network", () => {
   it('sells, measures and pays the design of the page for insurers, with an uncertainty and lost days', async () => {
     const text = files.find(({ name }) => name === 'long-rains.json')?.text ?? expect.fail('the page has a design')
     const uncertainty = { value: '±5 %', source: 'certificate of the gauge' }
-    writeFileSync(path.join(folder, 'long-rains.json'), JSON.stringify({ ...JSON.parse(text), uncertainty }))
+    const answers = { real: 'result' } // each phase of the invented history has 115 mm, so every year pays a little
+    writeFileSync(path.join(folder, 'long-rains.json'), JSON.stringify({ ...JSON.parse(text), uncertainty, answers }))
     env['NEXUS_KEY_ENV'] = 'UNDERWRITER_KEY'
     await type(
       'nexus cover pool long-rains.json --year 2028 --asset nxUSD --manager $UNDERWRITER --starts-at 2027-06-01T00:00:00Z --out phases.json',
