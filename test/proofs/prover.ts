@@ -19,6 +19,8 @@ interface CompilerOutput {
 
 /** Work, not time, so that a busy machine proves as much as an idle one. */
 const MAX_WORK = '3000000'
+/** The work for one query varies with what z3 has solved before. Any search that ends is a proof, so one that gives up is repeated. */
+const MAX_SEARCHES = 4
 /** One more than any loop goes round: then the last turn is the one that ends it. */
 const LOOP_TURNS = 17
 
@@ -57,7 +59,9 @@ export async function prove(
 
   const verdicts: Verdict[] = []
   for (const query of queries) {
-    const verdict = known.get(query) ?? (await solve(query))
+    let verdict = known.get(query) ?? (await solve(query, 0))
+    for (let seed = 1; verdict === 'unknown' && !untilUnproved && seed < MAX_SEARCHES; seed++)
+      verdict = await solve(query, seed)
     known.set(query, verdict)
     verdicts.push(verdict)
     if (untilUnproved && verdict !== 'unsat') break
@@ -70,10 +74,11 @@ export async function prove(
 const known = new Map<string, Verdict>()
 let started: ReturnType<typeof init> | undefined
 
-async function solve(query: string): Promise<Verdict> {
+async function solve(query: string, seed: number): Promise<Verdict> {
   started ??= init()
   const { Z3 } = await started
   Z3.global_param_set('rlimit', MAX_WORK)
+  Z3.global_param_set('smt.random_seed', `${seed}`)
   const config = Z3.mk_config()
   const context = Z3.mk_context(config)
   const [answer] = (await Z3.eval_smtlib2_string(context, query)).split(/\s/, 1)
