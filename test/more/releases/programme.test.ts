@@ -109,7 +109,7 @@ describe('the programme that the fifth release left in mid-season', function () 
     const { orders, inFlight } = programme.facts
     await programme.run('fiat approve signed.json --yes', 'MANAGER')
     expect(await observer.releasePayments('owed.json')).to.equal(inFlight.owed)
-    await observer.waitUntilPaid(orders.length + inFlight.signed + inFlight.owed)
+    await observer.expectPaid(orders.length + inFlight.signed + inFlight.owed)
     await observer.expectPayments(['04-20', '05-31'])
   })
 
@@ -122,7 +122,7 @@ describe('the programme that the fifth release left in mid-season', function () 
     await observer.waitForSeason('$POOL', { final: 9, waiting: 0 })
     const orders = await observer.releasePayments('harvest.json')
     expect(orders).to.be.above(0)
-    await observer.waitUntilPaid(before + orders)
+    await observer.expectPaid(before + orders)
     await observer.expectPayments(['04-20', '05-31', '07-31'])
   })
 

@@ -101,7 +101,7 @@ describe('an upgrade of the fifth release’s programme', function () {
     await follow('deploy verify')
     await programme.startNode()
     await programme.run('fiat approve signed.json --yes', 'MANAGER')
-    await observer.waitUntilPaid(orders.length + inFlight.signed)
+    await observer.expectPaid(orders.length + inFlight.signed)
   })
 
   it('posts second bonds once, also if the record of the successors is lost', async () => {
@@ -241,7 +241,7 @@ describe('an upgrade of the fifth release’s programme', function () {
   it('pays what was owed, while the new bridge buys (deep)', async () => {
     const { orders, inFlight } = programme.facts
     const paid = orders.length + inFlight.signed + (await observer.releasePayments('owed.json'))
-    await observer.waitUntilPaid(paid)
+    await observer.expectPaid(paid)
     await observer.waitFor(() => programme.run(`fiat sales ${NEW_BRIDGE}`), { sales: { covered: 1 } })
   })
 
@@ -257,7 +257,7 @@ describe('an upgrade of the fifth release’s programme', function () {
     await observer.waitForSeason('$POOL', { measured: 9 })
     await programme.run('clock +3d')
     await observer.waitForSeason('$POOL', { final: 9, waiting: 0 })
-    await observer.waitUntilPaid(paid + (await observer.releasePayments('harvest.json')))
+    await observer.expectPaid(paid + (await observer.releasePayments('harvest.json')))
     await observer.expectPayments(['04-20', '05-31', '07-31'])
   })
 

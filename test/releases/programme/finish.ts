@@ -30,11 +30,6 @@ export function finishSeason(release: string, outdated: readonly string[]): void
   /** Two payments were refused. Since the seventh release, the second is owed again only once the operators' finding is final. */
   const countUnconfirmedReturns = () => 2 - programme.facts.orders.filter(({ state }) => state === 'returned').length
 
-  async function expectPaid(count: number): Promise<void> {
-    await observer.passTime('+49h --ignore-duties')
-    expect(await programme.run('fiat show')).to.nested.include({ 'states.paid': count })
-  }
-
   before(async () => {
     programme = await openProgramme(releaseNamed(release))
     observer = observe(programme)
@@ -138,7 +133,7 @@ export function finishSeason(release: string, outdated: readonly string[]): void
       await programme.run('fiat import north.csv --cooperative north --template pawapay --consent form --by officer')
       expect(await observer.releasePayments('owed.json')).to.equal(inFlight.owed + countUnconfirmedReturns())
       const unreturned = orders.filter(({ state }) => state !== 'returned').length
-      await expectPaid(unreturned + inFlight.signed + inFlight.owed)
+      await observer.expectPaid(unreturned + inFlight.signed + inFlight.owed)
       await expectPayments('04-20', '05-31')
     })
 
@@ -150,7 +145,7 @@ export function finishSeason(release: string, outdated: readonly string[]): void
       expect(await observer.readSeason('$CITY_POOL')).to.include({ final: 1, waiting: 0 })
       const orders = await observer.releasePayments('harvest.json')
       expect(orders).to.be.above(readHouseholds().length)
-      await expectPaid(before + orders)
+      await observer.expectPaid(before + orders)
       await expectPayments('04-20', '05-31', '07-31')
     })
 

@@ -1,10 +1,5 @@
 /** Waits for a kept programme's services, and compares their payments with the term sheet. */
-import path from 'node:path'
-import { listGenerations } from '@nexus/chain/generations'
-import { readManifest } from '@nexus/chain/manifest'
-import { chainEvents } from '@nexus/practice/local/events'
 import { localRpc } from '@nexus/practice/local/rpc'
-import { chainClock } from '@nexus/runtime/localchain/clock'
 import { expect } from 'chai'
 import { erc20Abi, getAddress } from 'viem'
 import { computePayout } from '../../support/maize.ts'
@@ -105,17 +100,10 @@ export function observe(programme: Programme) {
     return orders
   }
 
-  /** The clock moves only to the end of a confirmation's challenge window, so that a slow machine misses no deadline. */
-  async function waitUntilPaid(count: number): Promise<void> {
-    await waitFor(async () => readPayouts().length >= count, true)
-    const [first = expect.fail()] = listGenerations(readManifest(path.join(programme.folder, 'manifest.json')))
-    const events = chainEvents(rpc, first)
-    async function show() {
-      const finalAt = Math.max(...(await events.anchors()).map(anchor => anchor.finalAt))
-      await chainClock(rpc.request).moveTo(finalAt + 1)
-      return programme.run('fiat show')
-    }
-    await waitFor(show, { states: { paid: count } })
+  /** Lets one challenge window pass, however many packs the confirmations come in. */
+  async function expectPaid(count: number): Promise<void> {
+    await passTime('+49h --ignore-duties')
+    expect(await programme.run('fiat show')).to.nested.include({ 'states.paid': count })
   }
 
   /** What the phone company has paid, by its own record. */
@@ -183,7 +171,7 @@ export function observe(programme: Programme) {
     passTime,
     readSeason,
     releasePayments,
-    waitUntilPaid,
+    expectPaid,
     readPayouts,
     expectPayments,
     expectRecordedFacts,
