@@ -96,7 +96,8 @@ describe("the fourth release's tutorial, with the installed package and real ope
 
   it('prices a cover, opens a pool, buys, and checks what the keeper paid', async () => {
     const fromBlock = (await client().getBlockNumber()) + 1n
-    expect(await shell(codeIn('Run it', 'sh'))).to.equal(codeIn('Run it', 'text'))
+    const printed = codeIn('Run it', 'text').replace('last knot', "curve's last point") // today's words
+    expect(await shell(codeIn('Run it', 'sh'))).to.equal(printed)
     const { assets, contracts } = manifest()
     const moved = async (from: Address, to: Address) => {
       const query = { address: assets.nxUSD, abi: erc20Abi, eventName: 'Transfer', fromBlock } as const
