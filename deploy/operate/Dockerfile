@@ -6,6 +6,8 @@ COPY . /package
 RUN node /package/nexus node prepare --out /opt/nexus $([ "$(uname -m)" = x86_64 ] && echo --indexer)
 
 FROM debian:bookworm-slim
+# Node does not start without this library.
+RUN apt-get update && apt-get install --yes --no-install-recommends libatomic1 && rm -r /var/lib/apt/lists/*
 COPY --from=build /opt/nexus /opt/nexus
 # PostgreSQL needs a user with a name.
 RUN useradd --uid 1000 --user-group --home-dir /tmp nexus && ln -s /opt/nexus/nexus /usr/local/bin/nexus

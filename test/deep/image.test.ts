@@ -39,8 +39,10 @@ describe('the image, built with buildah', () => {
     const root = await buildah('mount', container)
     await must('debootstrap', ['--variant=minbase', 'bookworm', root])
     rmSync(path.join(root, 'var/cache/apt'), { recursive: true })
-    await buildah('config', '--env', 'PATH=/usr/local/bin:/usr/sbin:/usr/bin', container)
+    await buildah('config', '--env', 'PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', container)
     await buildah('commit', container, 'docker.io/library/debian:bookworm-slim')
+    await buildah('run', container, '--', 'apt-get', 'update')
+    await buildah('run', container, '--', 'apt-get', 'install', '--yes', 'libatomic1') // as Node's own image has it
     const local = (name: string) => path.join(root, 'usr/local', name)
     cpSync(process.execPath, local('bin/node'))
     cpSync(path.resolve(realpathSync(findEngine('npm')), '../..'), local('lib/node_modules/npm'), { recursive: true })
