@@ -255,6 +255,9 @@ describe('the pages of a network of `nexus deploy`', () => {
   })
 
   it('rule on the dispute, after which each layer gets what its page showed for such a year', async () => {
+    await site.open(`/pool/${poolId}`)
+    await page.locator('.layer').first().waitFor()
+    expect(await page.locator('.layer tr:has-text("2017") td').allTextContents()).to.deep.equal(['-76%', '8%'])
     await site.open('/decision/new/rule', seat(0))
     await page.getByLabel('190 mm').check()
     await page.getByLabel('Uphold: the evidence counts').check()
@@ -263,7 +266,6 @@ describe('the pages of a network of `nexus deploy`', () => {
     await site.run(keeper, 'pool', 'settle', coverId, '--yes')
     await site.open(`/pool/${poolId}`)
     await says('No cover holds money any more')
-    expect(await page.locator('.layer tr:has-text("2017") td').allTextContents()).to.deep.equal(['-76%', '8%'])
     await site.inspect('pool-ended')
     for (const [who, assets] of [
       [north, 1_200e6],
