@@ -1,4 +1,5 @@
 import { useSuite } from '../chain/suite.tsx'
+import { Loading } from '../ui/loading.tsx'
 import { Obstacle } from '../ui/obstacle.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { hasPasskeys } from './passkey-choice.tsx'
@@ -8,6 +9,8 @@ import { useAllWallets } from './wallets.ts'
 export function NeedsWallet() {
   const { say } = useMoneyWords()
   const suite = useSuite()
-  if (useAllWallets()?.length !== 0) return null
+  const wallets = useAllWallets()
+  if (wallets === null) return <Loading />
+  if (wallets.length > 0) return null
   return <Obstacle text={`${hasPasskeys(suite) ? say('send.no-passkey') : ''} ${say('send.no-wallet')}`.trim()} />
 }
