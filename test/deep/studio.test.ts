@@ -402,7 +402,9 @@ describe('the studio, on a network of nexus deploy', function () {
     const url = network.safeApp.urlOf(`${network.url}/#/studio/cover`)
     await page.goto(url)
     const app = page.frameLocator('iframe')
-    await app.getByLabel('Past measurements').setInputFiles(network.at('kisumu.csv'))
+    // The gauge's own file now has months with the same rain each day, which is a doubt.
+    const history = { name: 'kisumu.csv', mimeType: 'text/csv', buffer: Buffer.from(rain.csv) }
+    await app.getByLabel('Past measurements').setInputFiles(history)
     await app.getByRole('button', { name: 'Continue to publish' }).click()
     await app.getByLabel('Name', { exact: true }).fill('Next year')
     await app.getByLabel('Place').fill('Kisumu')
