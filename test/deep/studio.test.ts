@@ -435,6 +435,8 @@ describe('the studio, on a network of nexus deploy', function () {
     await replace('price.subsidy', '60')
     await priced()
     await inspect(page, 'design-ar')
+    await page.getByRole('button', { name: /real = result/ }).click() // every year of the publisher is the same
+    await priced()
     await press('price.next')
     await write('sale.name', 'أمطار الربيع')
     await write('sale.place', 'كيسومو')
