@@ -81,7 +81,7 @@ async function certifyModel(shell: Shell): Promise<void> {
     uri: 'https://packs.example/flood.zip',
   })
   await shell.send(accounts.deployer, `registry certify ${design.index}`, {
-    cl: 2,
+    cl: 1,
     eql: 3,
     expires: `${YEARS.flood}-12-31`,
     reason: 'Its test vectors pass',
