@@ -46,6 +46,7 @@ describe('the programme that the fifth release left in mid-season', function () 
       'the seats decide to open new rails with ',
       'seats add --manifest decisions/rails.man',
       'the seats decide to confirm the arbiters',
+      programme.expand('the seats decide to list the pool $FLOOD_POOL').slice(0, 40),
     ])
     expect(plan.warnings.join()).to.include(programme.expand('$ADMIN can revoke 8 arbiters, also as a removed issuer'))
     expect(plan.warnings.join()).to.match(/are not today's.*EvidenceHearings/)
