@@ -215,6 +215,7 @@ describe('premiums by mobile money (long)', () => {
       await fork.request('hardhat_setBalance', seller.address, '0x0')
       await sellTo('B-2', '254712100250', maize)
       await pause(1)
+      await waits('B-2') // a look that began before the pause must not find the gas
       await giveGas(seller.address, fork)
       expect([(await waits('B-2')).state, shop.movesOn('254712100250')]).to.deep.equal(['new', []])
       await clock.moveBy(3_600)
