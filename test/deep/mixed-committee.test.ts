@@ -103,7 +103,7 @@ describe('a committee with an operator of each release', function () {
       await nexus(member, 'node', 'add', 'relayer', '--dir', member, '--url', `${urls.get(member)}`, ...network)
       edit(`${member}/node.json`, { listen: { port: ports.pop() } })
     }
-    await nexus('v3', 'node', 'add', 'keeper', '--dir', 'v3', '--listen', `${ports.pop()}`, ...network)
+    await nexus('v3', 'node', 'add', 'keeper', '--dir', 'v3', '--port', `${ports.pop()}`, ...network)
     await nexus('v3', 'node', 'add', 'observatory', '--dir', 'v3', '--config', 'run/observatory/observatory.json')
 
     const announced = { address: registry, abi: evidenceRegistryAbi, eventName: 'ConfigurationAnnounced' } as const
