@@ -62,7 +62,7 @@ const JANUARY = seconds('2012-01-01')
 
 /**
  * On the network of the first release, with one of its operators. The others were made by their own release's commands. The third runs a
- * node, with a keeper and the first release's observatory. The quorum of ten is eight, so a pack that is anchored while two members are down
+ * node, with a keeper and the first release's observatory. The quorum of ten is seven, so a pack that is anchored while three members are down
  * needs all the others.
  */
 describe('a committee with an operator of each release', function () {
@@ -171,7 +171,7 @@ describe('a committee with an operator of each release', function () {
       address: manifest.registry,
       abi: evidenceRegistryAbi,
       functionName: 'announceConfiguration',
-      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 8, activeFrom],
+      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 7, activeFrom],
     })
     await clock.moveTo(activeFrom)
     const mining = keepMining(rpc, 1_000)
@@ -186,8 +186,8 @@ describe('a committee with an operator of each release', function () {
     else if (root) console.log(`      the logs are in ${root}`)
   })
 
-  /** Stops two members, gives the others a new pack, and starts the two again. */
-  async function anchorWithout(...absent: [Member, Member]): Promise<void> {
+  /** Stops three members, gives the others a new pack, and starts the three again. */
+  async function anchorWithout(...absent: [Member, Member, Member]): Promise<void> {
     await Promise.all(absent.map(member => running(member).service.stop()))
     const sequence = anchored.length + 1
     const window = { from: JANUARY + (sequence - 1) * DAY, to: JANUARY + sequence * DAY }
@@ -207,7 +207,7 @@ describe('a committee with an operator of each release', function () {
     const receipt = async () => (await fetch(`${urls.get(member)}/receipts/${anchored.at(-1)}`)).text()
     const [signed, before] = [anchored.at(-1), await receipt()]
     upgraded.add(member)
-    await anchorWithout(member, alsoAbsent)
+    await anchorWithout(member, alsoAbsent, 'today')
     const after = await fetch(`${urls.get(member)}/receipts/${signed}`)
     expect([after.status, await after.text()], 'its receipt of before').to.deep.equal([200, before])
   }
@@ -224,9 +224,10 @@ describe('a committee with an operator of each release', function () {
     expect(await paymentsAfter(1, due.length)).to.deep.equal(due)
   })
 
-  it("anchors with the first three releases, the sixth to the ninth, and today's", () => anchorWithout('v4', 'v5'))
+  it("anchors with the first three releases, the sixth to the eighth, and today's", () =>
+    anchorWithout('v4', 'v5', 'v9'))
 
-  it('anchors without the third and the sixth release', () => anchorWithout('v3', 'v6'))
+  it('anchors without the third, sixth and seventh release', () => anchorWithout('v3', 'v6', 'v7'))
 
   it('anchors without the sixth release, while the second is upgraded', () => upgrade('v2', 'v6'))
 
@@ -246,7 +247,7 @@ describe('a committee with an operator of each release', function () {
 
   it("anchors while the ninth's node is upgraded", () => upgrade('v9', 'v8'))
 
-  it('anchors with only the upgraded operators', () => anchorWithout('today', 'v2'))
+  it('anchors with only the upgraded operators', () => anchorWithout('today', 'v2', 'v3'))
 
   it('measures and pays later covers, with the upgraded observatory and keeper', async () => {
     const { windowFrom, windowTo, payouts } = later ?? expect.fail('the first release left no later covers')
