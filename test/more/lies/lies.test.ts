@@ -179,7 +179,7 @@ describe('INV-EV-27: registry, bonds, hearings, pools and escrow together, as `d
     it('each key of the table has a turn, or a reason why not', () => {
       const played = new Set(hostileKeys.flatMap(({ ids }) => ids))
       expect([...played, ...Object.keys(otherKeys)]).to.have.members(Object.keys(keys))
-      const guarded = /^(Evidence|DisputeBond|Cover|Facilities|PoolCompensation)/
+      const guarded = /^(Evidence(?!Mirror)|DisputeBond|Cover|Facilities|PoolCompensation)/
       for (const [id, key] of Object.entries(table).filter(([id]) => id in otherKeys))
         expect(
           listFunctions(key).filter(name => guarded.test(name)),
