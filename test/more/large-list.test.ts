@@ -34,7 +34,7 @@ describe('the memory for a list of households', () => {
     const row = (n: number) => `${accountOf(n)},${(n % 7) + 1},${toHex(n, { size: 32 })},${officers}\n`
     const rows = Array.from({ length: households }, (_, n) => row(n))
     writeFileSync(table, `account,weight,recipient id,initiator,approver\n${rows.join('')}`)
-    const made = await run('list', '--input', table, '--claims-end', '2099-01-01', '--out', list)
+    const made = await run('create', '--input', table, '--claims-end', '2099-01-01', '--out', list)
     const { asset, holder, weight } = made.json as { asset: Hex; holder: Hex; weight: string } // as the command prints it
     const mint = { address: asset, abi: testStablecoinAbi, functionName: 'mint' } as const
     await world.rpc.send(accounts.deployer, { ...mint, args: [holder, 1_000n * BigInt(weight)] })
@@ -45,7 +45,7 @@ describe('the memory for a list of households', () => {
     const paid = await run('claim', '--list', list, '--account', last, '--key-env', 'THE_KEY', '--yes')
     const balance = { address: asset, abi: erc20Abi, functionName: 'balanceOf', args: [last] } as const
     expect(await world.rpc.client.readContract(balance)).to.equal(1_000n * BigInt(((households - 1) % 7) + 1))
-    return { list: made.bytes, 'claim --dry-run': planned.bytes, 'claim --account': paid.bytes }
+    return { create: made.bytes, 'claim --dry-run': planned.bytes, 'claim --account': paid.bytes }
   }
 
   it('grows by less than 600 bytes a household', async () => {
