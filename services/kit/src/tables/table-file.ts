@@ -6,7 +6,9 @@ import type { Table } from './table.ts'
 import { createTableDecoder } from './table-text.ts'
 
 /** The first piece is as much as the search for a header looks at. */
-const PIECE_BYTES = 262_144
+const START_BYTES = 262_144
+/** The text of a larger piece is in use for so long that it moves to the old heap, where each pass would leave a copy of the file. */
+const PIECE_BYTES = 16_384
 const MAX_BYTES = 512 * 1024 * 1024
 
 /** @returns undefined for a workbook or a pipe, which must be read whole @throws Refusal */
@@ -16,7 +18,7 @@ export function openPlainTable(file: string, encoding?: string): Table | undefin
   const [first = new Uint8Array()] = readPieces(file)
   if (isZip(first)) return undefined
   return {
-    start: createTableDecoder(encoding)(first, first.length < PIECE_BYTES),
+    start: createTableDecoder(encoding)(first, first.length < START_BYTES),
     visitRecords(dialect, visit) {
       const [decode, read] = [createTableDecoder(encoding), createRecordReader(dialect, visit)]
       for (const piece of readPieces(file)) read(decode(piece, false), false)
@@ -29,9 +31,9 @@ export function openPlainTable(file: string, encoding?: string): Table | undefin
 function* readPieces(file: string): Generator<Uint8Array> {
   const descriptor = openSync(file, 'r')
   try {
-    const bytes = Buffer.alloc(PIECE_BYTES)
-    for (let count = readSync(descriptor, bytes); count > 0; count = readSync(descriptor, bytes))
-      yield bytes.subarray(0, count)
+    const bytes = Buffer.alloc(START_BYTES)
+    const read = (length: number) => readSync(descriptor, bytes, { length })
+    for (let count = read(START_BYTES); count > 0; count = read(PIECE_BYTES)) yield bytes.subarray(0, count)
   } finally {
     closeSync(descriptor)
   }
