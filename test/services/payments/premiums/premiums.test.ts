@@ -215,10 +215,14 @@ describe('premiums by mobile money (long)', () => {
       await fork.request('hardhat_setBalance', seller.address, '0x0')
       await sellTo('B-2', '254712100250', maize)
       await pause(1)
-      await waits('B-2') // a look that began before the pause must not find the gas
+      const { line } = await waits('B-2') // a look that began before the pause must not find the gas
       await giveGas(seller.address, fork)
-      expect([(await waits('B-2')).state, shop.movesOn('254712100250')]).to.deep.equal(['new', []])
-      await clock.moveBy(3_600)
+      await pause(2) // its later end shows that the bridge has looked again, now with gas
+      const later = await eventually('the later end', () =>
+        waits('B-2').then(sale => (sale.line === line ? undefined : sale)),
+      )
+      expect([later.state, shop.movesOn('254712100250')]).to.deep.equal(['new', []])
+      await clock.moveBy(7_200)
       await reach('B-2', 'covered')
 
       await clock.moveTo(seconds('2018-01-29'))
