@@ -7,7 +7,7 @@ import { globSync, readFileSync, rmSync } from 'node:fs'
 
 /** Titles of tests that cannot run here: instrumentation costs gas, and makes long comparisons and searches too slow. */
 const NOT_INSTRUMENTED =
-  '[Gg]as of|costs? at most|below the size limit|limits of gas|on random formulas|history of its evidence|in whatever pieces|for every count of ballots|INV-POST-[24]|five hundred|fallbacks that is too long'
+  '[Gg]as of|costs? at most|below the size limit|limits of gas|on random formulas|history of its evidence|in whatever pieces|for every count of ballots|INV-POST-[24]|five hundred|fallbacks that is too long|randomHistories'
 
 rmSync('coverage', { recursive: true, force: true })
 // Random histories do not count: a line needs a test that runs it on purpose. They also take longest to compile.

@@ -315,6 +315,32 @@ describe('A shared limit on false evidence', () => {
     expect(inTokens([claimedAssets, await w.limits.returnedAssets(group.cover)])).to.deep.equal([500, 140])
   })
 
+  for (const hasCheckpoint of [false, true])
+    it(`returns no cash while a late true claim is undecided, ${hasCheckpoint ? 'with' : 'without'} a checkpoint`, async () => {
+      const group = await sell()
+      const lies = [await lieAbout(group, 0, 1, 1_000), await lieAbout(group, 1, 4, 0)]
+      await time.increase(CHALLENGE)
+      await pay(group)
+      for (const lie of lies) await lie.prove()
+      await startCommittee(w, 2n)
+      await measureStep(w, group, 4, { 0: 0, 2: 0 })
+      await goTo((await closesAt()) - DAY)
+      await anchorReading(w, group, 1, 4, 500)
+      await goTo(await closesAt())
+      await settleGroup(w, group)
+      if (hasCheckpoint) await w.limits.checkpoint(group.cover, await historiesOf(w, group))
+      await pay(group)
+      await pay(group)
+      expect([await stageOf(group), await w.limits.returnedAssets(group.cover)]).to.deep.equal([Stage.reports, 0n])
+      await time.increase(CHALLENGE)
+      await pay(group)
+      await pay(group)
+      // Of the lie's 1,000, its member has kept 400. The pool has refunded the late part's third of the premium of 120.
+      const { claimedAssets, refundedAssets } = (await w.limits.seatsOf(group.cover))[1]
+      const returned = await w.limits.returnedAssets(group.cover)
+      expect(inTokens([claimedAssets, refundedAssets, returned])).to.deep.equal([500, 40, 100])
+    })
+
   it('pays nothing for a true claim that comes after that cash has returned', async () => {
     const group = await sell()
     const lies = [await lieAbout(group, 0, 1, 1_000), await lieAbout(group, 1, 4, 0)]

@@ -4,13 +4,15 @@ import {
   anchorReading,
   deployLimits,
   type Group,
+  goToDeadline,
   inTokens,
   type LimitsWorld,
   measureStep,
   sellGroup,
   settleAndAllot,
+  windowOf,
 } from './shared-limits-world.ts'
-import { CHALLENGE, DAY, hash, networkHelpers, roles, whole } from './world.ts'
+import { anchorPack, CHALLENGE, DAY, hash, networkHelpers, publish, roles, whole } from './world.ts'
 
 const { time } = networkHelpers
 const WHY = hash('why')
@@ -131,6 +133,16 @@ describe('The rounds of a shared limit', () => {
       await measureStep(w, group, 1, { 0: 800, 1: 0, 2: 0 })
       expect(await pay(group)).to.deep.equal([500, 500, 0])
     })
+
+  it('take no reading of a fallback, whose claim gets only what they leave', async () => {
+    const other = { feedId: hash('other feed') }
+    const group = await sellGroup(w, { ...three, steps: 4, product: { insteadId: await publish(w, other) } })
+    await measureStep(w, group, 4, { 1: 600, 2: 0 })
+    await anchorPack(w, 1_000n, windowOf(group, 4), other)
+    await goToDeadline(group)
+    // The round fills the second member's 400. The first gets the other 200, and the unused guarantee.
+    expect(await pay(group)).to.deep.equal([600, 600, 0])
+  })
 
   it('start no clock with a reading that raises nothing', async () => {
     const group = await sellGroup(w, three)

@@ -305,7 +305,7 @@ describe('FeedAggregator skips a round only in its first challenge window (INV-E
     )
   })
 
-  it('costs a reader one slot for each round that it skips', async () => {
+  it('costs at most one slot for each round that a reader skips', async () => {
     const w = await loadFixture(world)
     const feed = await w.open()
     await feed.record(w.third.aepRoot)
