@@ -1,7 +1,8 @@
 /** Decides which covers insure against a climate risk, for a report that discloses such risks. */
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Formula } from '@nexus/kit/formula'
-import { isKnownPeril, listQuantities, type Peril, perilOf } from './peril.ts'
+import { unitNamed } from '../../../../oracles/shared/guards/units.ts'
+import { isKnownPeril, listMeasured, type Measured, type Peril, perilOf } from './peril.ts'
 
 const IS_CLIMATE: Readonly<Record<Peril, boolean>> = {
   drought: true,
@@ -20,7 +21,7 @@ const IS_CLIMATE: Readonly<Record<Peril, boolean>> = {
   disease: false,
 }
 
-/** These quantities measure the weather, or what it does to rivers and plants. */
+/** These quantities measure the weather, or what it does to plants. */
 const WEATHER: ReadonlySet<string> = new Set([
   'rain',
   'temperature',
@@ -28,11 +29,18 @@ const WEATHER: ReadonlySet<string> = new Set([
   'wind',
   'sun',
   'evaporation',
-  'level',
-  'flow',
   'ndvi',
   'yield',
 ])
+
+/** Prices have a level too, and ships a flow, so these quantities are a river's only in a unit of this dimension. */
+const RIVERS: ReadonlyMap<string, string> = new Map([
+  ['level', 'length'],
+  ['flow', 'flow'],
+])
+
+const isWeather = ({ quantity, unit }: Measured): boolean =>
+  RIVERS.has(quantity) ? RIVERS.get(quantity) === unitNamed(unit)?.dimension : WEATHER.has(quantity)
 
 /**
  * Names the climate risk that a feed and its formula insure against. A known peril decides; without one, all that is measured must be
@@ -47,7 +55,7 @@ export function findClimateRisk(
   // Anybody can give a model the name of a peril.
   if (peril === model && model !== 'expression') return undefined
   if (Object.hasOwn(IS_CLIMATE, peril)) return IS_CLIMATE[peril as Peril] ? peril : undefined
-  const quantities = listQuantities(params)
-  if (quantities.length === 0 || !quantities.every(quantity => WEATHER.has(quantity))) return undefined
+  const measured = listMeasured(params)
+  if (measured.length === 0 || !measured.every(isWeather)) return undefined
   return isKnownPeril(peril) ? peril : 'other weather'
 }

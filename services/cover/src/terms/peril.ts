@@ -66,13 +66,22 @@ export function perilOf(model: string, { knots }: Pick<Formula, 'knots'>, params
 /** The expressions of the simple models of rain. */
 const RAIN_AMOUNT = /^(?:sum\(rain\)|(?:min|max)\(rolling\(rain,\d+,sum\)\)|spi\(rain[,\d]+\))$/
 
-/** Lists the quantity of each variable of an expression. */
-export const listQuantities = (params: Params): string[] =>
-  Object.entries(params).flatMap(([name, value]) => (name.endsWith('.quantity') ? `${value}` : []))
+export interface Measured {
+  quantity: string
+  unit: string
+}
+
+/** Lists what each variable of an expression measures. */
+export const listMeasured = (params: Params): Measured[] =>
+  Object.entries(params).flatMap(([name, value]) =>
+    name.endsWith('.quantity')
+      ? { quantity: `${value}`, unit: `${params[name.replace(/quantity$/, 'unit')] ?? ''}` }
+      : [],
+  )
 
 /** Without a stated peril, the label says only what is measured, unless that leaves one peril. */
 function labelExpression(params: Params, knots: Formula['knots']): string {
-  const [quantity = '', other] = new Set(listQuantities(params))
+  const [quantity = '', other] = new Set(listMeasured(params).map(one => one.quantity))
   if (other) return 'combined index'
   if (quantity === 'pgv') return 'earthquake'
   const [paysLow, paysHigh] = [knots[0].below > 0n, (knots.at(-1)?.above ?? 0n) > 0n]

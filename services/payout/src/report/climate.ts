@@ -9,17 +9,26 @@ export interface ClimateRows {
   premiums: Row[]
 }
 
-export function sortByClimate({ covers, payouts, premiums }: Tables, version: ReportVersion): ClimateRows {
+export function sortByClimate({ payouts, premiums }: Tables, version: ReportVersion): ClimateRows {
   if (version < CLIMATE_VERSION) {
     // A stored report is verified by the rule with which it was made.
     const riskOf = ({ peril }: Row) => (peril === 'earthquake' || peril === 'unknown' ? undefined : String(peril))
     return { riskOf, payouts: payouts.filter(riskOf), premiums: premiums.filter(riskOf) }
   }
-  const risks = new Map(covers.map(row => [row['cover'], row[CLIMATE_RISK]]))
-  const riskOf = (row: Row) => risks.get(row['cover'])?.toString()
+  const riskOf = (row: Row) => row[CLIMATE_RISK]?.toString()
   // Compensation follows false evidence, and no event.
   const due = payouts.filter(({ what }) => what === 'payout due')
   return { riskOf, payouts: due.filter(riskOf), premiums: premiums.filter(riskOf) }
+}
+
+/** Sorts the pools by the covers that they have sold. A pool's capital backs all its covers, so it cannot be divided among them. */
+export function sortPools({ pools, covers }: Tables): Partial<Record<'climate' | 'mixed' | 'other', Row[]>> {
+  const sold = Map.groupBy(covers, ({ pool }) => pool)
+  return Object.groupBy(pools, ({ pool }) => {
+    const own = sold.get(pool) ?? []
+    const count = own.filter(row => row[CLIMATE_RISK] !== null).length
+    return count === 0 ? 'other' : count === own.length ? 'climate' : 'mixed'
+  })
 }
 
 export const OTHER_COVERS = 'Covers that are not counted as climate risks'

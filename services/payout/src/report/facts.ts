@@ -137,10 +137,10 @@ export interface Blocks {
  */
 export type ReportVersion = 1 | 2 | 3 | 4 | 5
 
-/** This column of the table of covers names a cover's climate risk. It is null for every other cover. */
+/** This column of covers, premiums and payouts names a cover's climate risk. It is null for every other cover. */
 export const CLIMATE_RISK = 'climate risk'
 
-/** The first version of a report whose covers have that column. */
+/** The first version of a report whose rows have that column. */
 export const CLIMATE_VERSION = 5
 
 export type Chain = Readable

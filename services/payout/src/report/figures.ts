@@ -1,7 +1,7 @@
 import { RESULT_DECIMALS } from '@nexus/cover/plan/results/pays'
 import { sumBy } from '@nexus/kit/bigint'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { sortByClimate } from './climate.ts'
+import { sortByClimate, sortPools } from './climate.ts'
 import { CLIMATE_VERSION, type ReportVersion, UNKNOWN } from './facts.ts'
 import { formatResult, sumResults } from './results.ts'
 import type { Row, TableName, Tables } from './tables.ts'
@@ -76,6 +76,14 @@ const earned = ({ what }: Row) => (what === 'premium' ? 1n : BACK.includes(Strin
 
 const inForce = ({ covers }: Tables) => covers.filter(row => row['amount'] !== '0')
 const held = ({ pools }: Tables) => money('held', 'In pools at the end of the period', 'pools', sums(pools))
+function heldByRisk(tables: Tables): Figure[] {
+  const { climate = [], mixed = [], other = [] } = sortPools(tables)
+  return [
+    ...money('climate held', 'In pools that have sold only covers of climate risks', 'pools', sums(climate)),
+    ...money('mixed held', 'In pools that have sold covers of climate risks and others', 'pools', sums(mixed)),
+    ...money('other held', 'In pools that have sold no cover of a climate risk', 'pools', sums(other)),
+  ]
+}
 function premiums({ premiums: rows }: Tables): Figure[] {
   const returned = having(rows, 'what', 'subsidy due back')
   const subsidies = sums([...having(rows, 'what', 'subsidy'), ...returned], ({ what }) =>
@@ -217,8 +225,11 @@ const figures: Record<Audience, (tables: Tables, version: ReportVersion) => Figu
     const all = sums(open)
     const byRisk = Map.groupBy(open, climate.riskOf)
     const perils = [...byRisk.keys()].filter(risk => risk !== undefined).sort()
-    const others = version < CLIMATE_VERSION ? [] : (byRisk.get(undefined) ?? [])
+    const isSorted = version >= CLIMATE_VERSION
+    const others = isSorted ? (byRisk.get(undefined) ?? []) : []
+    const counted = isSorted ? open.filter(climate.riskOf) : []
     return [
+      ...money('climate insured', 'Insured against climate risks', 'covers', sums(counted)),
       ...perils.flatMap(peril => {
         const rows = byRisk.get(peril) ?? []
         const shares = [...sums(rows)].map(([unit, most]): Figure => {
@@ -237,7 +248,7 @@ const figures: Record<Audience, (tables: Tables, version: ReportVersion) => Figu
       ...money('not counted', 'Insured, and not counted as a climate risk', 'covers', sums(others)),
       ...money('climate payouts', 'Payouts after climate events', 'payouts', sums(climate.payouts)),
       ...money('climate premiums', 'Premiums against climate risks', 'premiums', sums(climate.premiums, earned)),
-      ...held(tables),
+      ...(isSorted ? heldByRisk(tables) : held(tables)),
     ]
   },
 }

@@ -2,7 +2,7 @@ import { payoutAt } from '@nexus/kit/formula'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import type { Measurement } from './cases.ts'
-import type { CoverFact, MoneyFact, PartFact } from './facts.ts'
+import { CLIMATE_RISK, type CoverFact, type MoneyFact, type PartFact } from './facts.ts'
 
 type Row = Record<string, string | number | null>
 
@@ -70,6 +70,6 @@ export const reasonLines = ({ payouts = [] }: { payouts?: readonly Row[] }): str
   payouts
     .filter(row => 'reason' in row)
     .map(
-      ({ time, name, cover, place, amount, unit, reason }) =>
-        `${String(time).slice(0, 10)}: ${amount} ${unit} from ${name ?? `cover ${cover}`}, ${place}. Reason: ${reason}`,
+      ({ time, name, cover, place, amount, unit, reason, [CLIMATE_RISK]: risk }) =>
+        `${String(time).slice(0, 10)}: ${amount} ${unit} from ${name ?? `cover ${cover}`}, ${place}${risk === null ? ', not counted as a climate risk' : ''}. Reason: ${reason}`,
     )

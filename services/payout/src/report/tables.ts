@@ -86,6 +86,7 @@ export async function tablesOf(
             ? { evidence: aepId ?? null, days: measured ? daysOf(time - measured) : null }
             : {}),
           ...(cover ? { peril: covers.get(cover)?.peril ?? null } : {}),
+          ...(cover && form.version >= CLIMATE_VERSION && { [CLIMATE_RISK]: covers.get(cover)?.climateRisk ?? null }),
           ...(paying && describeReason(paying, measured)),
           ...(paying && form.version > 3 && describeCauses(paying, fact, findEarlier(fact), measurements)),
         }
