@@ -48,7 +48,7 @@ export function createEtherscan({ clock, readArguments }: EtherscanDeps, baseUrl
     if (!data)
       throw inputError(
         'bad-verifier',
-        `${host} answers with the status ${status}, and not as Etherscan's API does: check --verifier-url`,
+        `${host} answers with the status ${status}, and not as Etherscan's API does: give --verifier-url in the form of ${ETHERSCAN_URL}`,
       )
     const isDone = data.status === '1'
     // An answer can quote its request.
@@ -105,7 +105,7 @@ export function createEtherscan({ clock, readArguments }: EtherscanDeps, baseUrl
       if (isDone && /^pass/i.test(text)) return { kind: 'published' }
       const advice =
         ". It was sent without its constructor's arguments, which neither the explorer nor the endpoint shows: publish it to Sourcify, which needs none"
-      return { kind: 'refused', cause: incomplete.has(job) ? `${text}${advice}` : text }
+      return { kind: 'refused', cause: incomplete.has(job) ? `${text.replace(/\.$/, '')}${advice}` : text }
     },
   }
 }

@@ -1,5 +1,5 @@
 /** Sourcify's API v2. It compares the code on chain, and finds the constructor's arguments itself. */
-import { inputError } from '@nexus/kit/errors'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Clock } from '@nexus/runtime/service/clock'
 import { hostOf } from '@nexus/runtime/service/secrets'
 import { z } from 'zod'
@@ -48,7 +48,7 @@ export function createSourcify(clock: Clock, baseUrl: string): Verifier {
       if (status === 400 && errorSchema.safeParse(body).success) return false // submitting gives the cause
       throw inputError(
         'bad-verifier',
-        `${hostOf(baseUrl)} answers with the status ${status}, and not as Sourcify's API v2 does: check --verifier-url`,
+        `${hostOf(baseUrl)} answers with the status ${status}, and not as Sourcify's API v2 does: give --verifier-url in the form of ${SOURCIFY_URL}`,
       )
     },
 
@@ -67,6 +67,8 @@ export function createSourcify(clock: Clock, baseUrl: string): Verifier {
       const { data } = jobSchema.safeParse(reply.body)
       if (!data) return readError(reply)
       if (!data.isJobCompleted) return { kind: 'pending', cause: COMPILING, job }
+      if (data.error?.customCode === 'internal_error')
+        throw tryAgainError('verifier-unavailable', `${hostOf(baseUrl)} has ended the job with an error of its own`)
       if (data.error) return toProgress(data.error)
       return data.contract.match ? { kind: 'published' } : { kind: 'refused', cause: 'its job ended without a match' }
     },

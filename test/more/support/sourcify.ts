@@ -28,6 +28,8 @@ export async function startSourcify(rpcUrls: string[]) {
     queued: 0,
     /** Requests about this address end with an internal error. */
     broken: '',
+    /** Jobs end with an internal error. */
+    hasNoCompiler: false,
   }
   const jobs = new Map<string, Job>()
 
@@ -41,7 +43,8 @@ export async function startSourcify(rpcUrls: string[]) {
     for (const job of jobs.values()) {
       if (job.isCompleted || job.queued-- > 0) continue
       const { address, identifier } = job.submission
-      if (await matchSubmission(job.client, job.submission)) verified.set(address, `${identifier.split(':').at(-1)}`)
+      if (!state.hasNoCompiler && (await matchSubmission(job.client, job.submission)))
+        verified.set(address, `${identifier.split(':').at(-1)}`)
       job.isCompleted = true
     }
   }
@@ -52,7 +55,10 @@ export async function startSourcify(rpcUrls: string[]) {
       return { status: 404, body: toError('job_not_found', `No verification job found for id ${verificationId}`) }
     const contract = describeContract(job.chainId, job.submission.address)
     const hasFailed = job.isCompleted && !contract.match
-    const error = hasFailed ? toError('no_match', "The onchain and recompiled bytecodes don't match.") : undefined
+    const cause = state.hasNoCompiler
+      ? toError('internal_error', 'Something went wrong')
+      : toError('no_match', "The onchain and recompiled bytecodes don't match.")
+    const error = hasFailed ? cause : undefined
     return { body: { isJobCompleted: job.isCompleted, verificationId, contract, error } }
   }
 

@@ -127,7 +127,8 @@ describe('nexus deploy publish', () => {
       [toEtherscan(), 'set the variable ETHERSCAN_API_KEY', ''],
       [`--verifier-url ${explorer.url}`, "not as Sourcify's API v2 does"],
       [`--verifier etherscan --verifier-url ${sourcify.url}`, "not as Etherscan's API does"],
-      [`Pools --verifier-url ${sourcify.url}`, 'give an address, or one of: AccessManager'],
+      [`Pools --verifier-url ${sourcify.url}`, 'address, or one of: AccessManager'],
+      [`${accounts.sponsor.address} --verifier-url ${sourcify.url}`, 'the network has no contract'],
     ]
     for (const [words = '', cause = '', key = API_KEY] of refusals) {
       const { status, stdout, stderr } = await run(words, key)
@@ -164,6 +165,9 @@ describe('nexus deploy publish', () => {
       "refused: The onchain and recompiled bytecodes don't match. (no_match)",
       'published',
     ])
+    sourcify.state.hasNoCompiler = true
+    expect((await publish(openSourcify(), [first])).join()).to.match(/^pending: .* with an error of its own$/)
+    sourcify.state.hasNoCompiler = false
     sourcify.state.broken = constitution.toLowerCase()
     expect((await publish(openSourcify(), [second, first])).join()).to.match(/^pending: .* status 500,published$/)
     explorer.state.isFreePlan = true

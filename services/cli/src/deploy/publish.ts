@@ -112,13 +112,15 @@ export async function publishSources(options: PublishOptions): Promise<void> {
   const client = homeClient as PublicClient // it only reads
   const home = await withChainErrors(() => describeHome(client, manifest, options.manifest))
   const isUnknown = (word: string) => !known.some(place => isNamedBy(place, word))
-  for (const word of words.filter(isUnknown)) if (isAddress(word)) home.contracts.push(nameAddress(word, word))
+  for (const address of words.filter(isUnknown))
+    if (isAddress(address) && (await withChainErrors(() => client.getCode({ address }))))
+      home.contracts.push(nameAddress(address, address))
   await addSite(client, manifest.chainId, home)
   const unknown = words.find(isUnknown)
   if (unknown !== undefined)
     throw inputError(
       'usage',
-      `the network has no contract "${unknown}"; give an address, or one of: ${[...new Set(known.map(({ name }) => name))].join(', ')}`,
+      `the network has no contract "${unknown}"; give a contract's address, or one of: ${[...new Set(known.map(({ name }) => name))].join(', ')}`,
     )
 
   const fromProgress = (target: Target, progress: Progress) =>
