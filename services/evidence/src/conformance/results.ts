@@ -29,7 +29,7 @@ export function checkResults(files: readonly string[]): Conformity {
     if ('finding' in read) return read.finding
     const difference = read.value
     if (difference === null) return good(name, 'all results are the same')
-    return bad(name, difference, `Compare with standards/vectors/${name}, and read its page in standards/.`)
+    return bad(name, difference, `Compare with ${join(vectors, name)}, and read its page in standards/.`)
   })
   const all = formats()
   const shown = all.filter(format =>
