@@ -7,13 +7,16 @@ import { formatEther, parseEther } from 'viem'
 import type { DeployedNetwork } from '../../network/network.ts'
 import { etherText } from '../../network/requirements.ts'
 import { names } from '../folder.ts'
-import type { Item } from '../step.ts'
+import { badNetwork } from '../network-file.ts'
+import { type Item, warning } from '../step.ts'
 import type { World } from '../world.ts'
 import { listFixedFields } from './entries.ts'
 import type { MirrorEntry } from './schema.ts'
 
 /** Apply refills at half, which then lasts a daily feed for seven weeks. */
 const FUNDED_MESSAGES_PER_FEED = 100n
+/** A limit that pays for more was probably meant as a number of messages. */
+const MAX_LIKELY_MESSAGES_PER_FEED = 10_000n
 const TRANSFER_GAS = 100_000n
 
 export interface PricedMirror {
@@ -57,6 +60,23 @@ export function planFeeLimits(world: World, { name, entry, feeWei, isPrepaid }: 
     await folder.saveLock()
   }
   return [{ kind: 'change', text, run }]
+}
+
+/**
+ * Compares the file's own limit with the fee. A mirror that runs only gets a warning, because an apply may be urgent.
+ * @throws NexusError `bad-network` for a new mirror that could send nothing
+ */
+export function checkFeeLimit(world: World, { name, entry, feeWei, isPrepaid }: PricedMirror): Item[] {
+  if (entry.maxFeesPerDay === undefined) return []
+  const amount = (wei: bigint) => formatNative(wei, world.file.chain.id)
+  const limitWei = parseEther(entry.maxFeesPerDay)
+  const facts = `mirrors.${name}.maxFeesPerDay is ${amount(limitWei)}, and Hyperlane asks ${amount(feeWei)} for a message`
+  if (isPrepaid && limitWei > feeWei * MAX_LIKELY_MESSAGES_PER_FEED * BigInt(entry.feeds.length))
+    return [warning(`${facts}: the bridge could take that much every day. Lower it, or remove the field`)]
+  if (limitWei >= feeWei) return []
+  const problem = `${facts}, so the keeper can send no value. Raise it, or remove the field`
+  if (Object.hasOwn(world.manifest.mirrors ?? {}, name)) return [warning(problem)]
+  throw badNetwork(world.fileName, problem)
 }
 
 /** Plans to fund the keeper at home for the fees. Where gas is cheap, one message costs more than all of `funding.gas`. */

@@ -1,6 +1,6 @@
 /** What a new mirror needs of both chains. Its contracts check the mailboxes too, but only after the first of them has been paid for. */
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { type BridgeQuote, refusesOrigin } from '@nexus/evidence/mirror/bridge'
+import { type BridgeQuote, isSecurityModule, refusesOrigin } from '@nexus/evidence/mirror/bridge'
 import { type Address, BaseError, ContractFunctionRevertedError, ContractFunctionZeroDataError, parseAbi } from 'viem'
 import type { DeployedNetwork } from '../../network/network.ts'
 import { checkFactory } from '../../network/requirements.ts'
@@ -38,8 +38,11 @@ export async function requireFitChains(world: World, second: Client, name: strin
     return `${fields[1]}: the mailbox ${place} has the domain ${actual}, and not ${wanted}. If Hyperlane's registry has that domain for this chain, write "${fields[1]}": ${actual}`
   }
   async function checkModule() {
-    if (!securityModule || (await second.getCode({ address: securityModule }))) return undefined
-    return `securityModule: there is no contract at ${securityModule} on chain ${second.chain.id}`
+    if (!securityModule) return undefined
+    const place = `${securityModule} on chain ${second.chain.id}`
+    if (!(await second.getCode({ address: securityModule }))) return `securityModule: there is no contract at ${place}`
+    if (await isSecurityModule(await simulateOn(second), securityModule)) return undefined
+    return `securityModule: ${place} is no security module of Hyperlane. Correct the address, or remove the field to use the mailbox's own`
   }
   async function checkSecondFactory() {
     const { problem } = (await checkFactory(second, second.chain.id)).finding

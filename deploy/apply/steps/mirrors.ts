@@ -9,6 +9,7 @@ import { allowForOwnRelayer, type BridgeQuote } from '@nexus/evidence/mirror/bri
 import { inputError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
 import { mined } from '@nexus/runtime/chain/create2'
+import { formatNative } from '@nexus/runtime/chain/profiles'
 import { parseEther } from 'viem'
 import type { DeployedNetwork } from '../../network/network.ts'
 import { etherText, FEE_MARGIN } from '../../network/requirements.ts'
@@ -17,8 +18,15 @@ import { names } from '../folder.ts'
 import { countGenerations } from '../generations/file.ts'
 import { openSecondChain } from '../mirrors/endpoints.ts'
 import { listFixedFields } from '../mirrors/entries.ts'
-import { findLockedFee, type PricedMirror, planFeeFunds, planFeeLimits, quoteEntry } from '../mirrors/fees.ts'
-import { deployContracts, locateContracts } from '../mirrors/pair.ts'
+import {
+  checkFeeLimit,
+  findLockedFee,
+  type PricedMirror,
+  planFeeFunds,
+  planFeeLimits,
+  quoteEntry,
+} from '../mirrors/fees.ts'
+import { deployContracts, locateContracts, type MirrorContracts } from '../mirrors/pair.ts'
 import { canRetract, requireFitChains, requireRoute } from '../mirrors/requirements.ts'
 import type { MirrorEntry } from '../mirrors/schema.ts'
 import { estimateCost, openWiring } from '../mirrors/sending.ts'
@@ -44,6 +52,7 @@ export const planMirrors: Step = async world => {
   const items: Item[] = []
   const funded = new Set<number>()
   const priced: PricedMirror[] = []
+  const renamed = new Set<string>()
   for (const [name, entry] of Object.entries(entries)) {
     const record = Object.entries(manifest.mirrors ?? {}).find(([one]) => one === name)?.[1]
     const bridge = record && (await quoteEntry(world, entry))
@@ -66,8 +75,12 @@ export const planMirrors: Step = async world => {
       if (!record) {
         await requireFitChains(world, second, name, entry)
         const { kind, feeWei } = await requireRoute(world, second, name, entry)
-        priced.push({ name, entry, feeWei, isPrepaid: kind === 'prepaid' })
-        own.push(...(await planNew(world, second, name, entry, kind === 'prepaid')))
+        const mirror = { name, entry, feeWei, isPrepaid: kind === 'prepaid' }
+        priced.push(mirror)
+        const contracts = await locateContracts(world, entry)
+        const former = listMirrors(manifest).find(one => one.mirror === contracts?.mirror.address)
+        if (former) renamed.add(former.name)
+        own.push(...(former ? [planRenaming(world, former, mirror)] : await planNew(world, second, mirror, contracts)))
       }
       // Mirrors on one chain share the keeper's account.
       if (funded.has(entry.chain.id)) return own
@@ -81,9 +94,10 @@ export const planMirrors: Step = async world => {
     })
     items.push(...planned)
   }
-  items.push(...priced.flatMap(one => planFeeLimits(world, one)), ...(await planFeeFunds(world, priced)))
+  for (const one of priced) items.push(...checkFeeLimit(world, one), ...planFeeLimits(world, one))
+  items.push(...(await planFeeFunds(world, priced)))
   for (const mirror of listMirrors(manifest))
-    if (!Object.hasOwn(entries, mirror.name)) items.push(planEnd(world, mirror))
+    if (!Object.hasOwn(entries, mirror.name) && !renamed.has(mirror.name)) items.push(planEnd(world, mirror))
   for (const [mirror, all] of Map.groupBy(witnesses, one => one.mirror))
     items.push(
       wait(
@@ -120,16 +134,23 @@ function saveRecord({ fileName, manifest }: World, name: string, record: MirrorR
   writeManifest(file, withEarlier(all.at(-1) ?? present, all.slice(0, -1)))
 }
 
-/** @param isPrepaid whether the bridge's fee buys gas on the second chain */
+/** Plans for an entry whose contracts the manifest has under another name. An interrupted run leaves the former name to `planEnd`. */
+const planRenaming = (world: World, { name: former, ...record }: NamedMirror, { name, entry }: PricedMirror): Item => ({
+  kind: 'change',
+  text: `rename the mirror ${former} to ${name}. Its contracts stay, and go on answering`,
+  async run() {
+    saveRecord(world, name, { ...record, publicRpc: entry.chain.publicRpc })
+    saveRecord(world, former, { ...record, ended: true })
+  },
+})
+
 async function planNew(
   world: World,
   second: Client,
-  name: string,
-  entry: MirrorEntry,
-  isPrepaid: boolean,
+  { name, entry, feeWei, isPrepaid }: PricedMirror,
+  contracts: MirrorContracts | undefined,
 ): Promise<Item[]> {
   const { id, publicRpc } = entry.chain
-  const contracts = await locateContracts(world, entry)
   const feeds = contracts?.feeds.map(feed => `${feed.name} at ${feed.address}`) ?? entry.feeds
   const text = `deploy the mirror ${name} on chain ${id}, with its outbox on chain ${world.file.chain.id}, a gateway, and the feed${feeds.length > 1 ? 's' : ''} ${feeds.join(', ')}`
   const change: Change = {
@@ -143,12 +164,13 @@ async function planNew(
       saveRecord(world, name, { ...(await deployContracts(world, admin, second, contracts)), publicRpc })
     },
   }
-  const limits = `the feeds and mailboxes of the mirror ${name}. No cover can be opened on it, because Hyperlane or a quorum of operators can silence it`
+  const module = entry.securityModule ? `, and its security module ${entry.securityModule}` : ''
+  const limits = `the feeds and mailboxes of the mirror ${name}${module}. No cover can be opened on it, because Hyperlane or a quorum of operators can silence it`
   const items: Item[] = [change, { kind: 'permanent', text: limits }]
   if (!isPrepaid)
     items.push({
       kind: 'permanent',
-      text: `the mailbox of the mirror ${name} sells no gas for chain ${id}, so only a relayer that you or its owner run delivers`,
+      text: `the mailbox of the mirror ${name} sells no gas for chain ${id}, so only a relayer that you or its owner run delivers. It asks ${formatNative(feeWei, world.file.chain.id)} for a message`,
     })
   return items
 }

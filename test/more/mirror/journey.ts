@@ -192,6 +192,8 @@ export function describeJourney(title: string, deployBridge: (home: Sender, away
         [{ homeMailbox: manifest().registry }, `homeMailbox: ${manifest().registry} on chain 31337 is no mailbox`],
         [{ domain: 7 }, 'has the domain 1337, and not 7'],
         [{ securityModule: stranger }, `securityModule: there is no contract at ${stranger}`],
+        [{ securityModule: entry['mailbox'] }, 'on chain 1337 is no security module'],
+        [{ maxFeesPerDay: formatEther(bridge.feeWei - 1n) }, 'so the keeper can send no value'],
         [{ chain: { ...entry.chain, rpcFile: 'absent' } }, 'rpcFile: absent does not exist'],
       ]
       for (const [changes, cause] of refusals) {
@@ -247,6 +249,11 @@ export function describeJourney(title: string, deployBridge: (home: Sender, away
       expect(await world.away.client.getBalance({ address: keeper })).to.be.above(hundredTransactionsWei)
       expect(await world.home.client.getBalance({ address: keeper })).to.be.above(50n * bridge.feeWei)
       expect((await world.folder.plan()).changes).to.deep.equal([])
+      world.folder.edit({ mirrors: { dock: entry } })
+      expect((await world.folder.plan()).changes.join())
+        .to.include('rename the mirror harbour to dock')
+        .and.not.match(/deploy the mirror|stop serving/)
+      edit({})
 
       const aggregators = [
         [world.home, world.folder.read('network.lock.json').feeds.parcels.contract],
@@ -417,6 +424,16 @@ export function describeJourney(title: string, deployBridge: (home: Sender, away
         .to.include('mirrors.harbour: feeds cannot change')
         .and.include(record().mirror)
       folder.edit({ feeds })
+
+      for (const [messages, says] of [
+        [0n, 'can send no value'],
+        [100_000n, 'could take that much every day'],
+      ] as const) {
+        edit({ maxFeesPerDay: formatEther(messages * bridge.feeWei) })
+        expect((await folder.plan()).warnings.join()).to.include(says)
+      }
+      edit({ maxFeesPerDay: formatEther(300n * bridge.feeWei) })
+      expect((await folder.plan()).warnings.join()).not.to.include('maxFeesPerDay')
 
       edit({})
       await bridge.setServed(false)

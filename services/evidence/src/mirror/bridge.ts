@@ -82,6 +82,10 @@ export function allowForOwnRelayer(quote: BridgeQuote, signs: RelayerSigns): Bri
   return hasRelayer ? { kind: 'unpaid', feeWei: quote.feeWei } : quote
 }
 
+/** Says whether a contract names its kind, as every security module does. */
+export const isSecurityModule = async (simulate: Simulate, address: Address): Promise<boolean> =>
+  (await createAsker(simulate)(address, 'moduleType')) !== undefined
+
 export interface Destination {
   mailbox: Address
   /** Left out, it is the mailbox's default. */
