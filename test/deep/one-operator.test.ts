@@ -43,7 +43,7 @@ async function play(isAsking: boolean) {
     operator = openAskingOperator(season)
 
     await season.moveTo('2017-09-11')
-    await season.awaitClaims(20e6, 5e6)
+    await season.awaitClaims(12.5e6, Number.POSITIVE_INFINITY) // all is reserved, so there are no rounds
     await revise()
     await season.moveTo('2017-09-22')
     await season.awaitClosingReadings('2017-09-13')
