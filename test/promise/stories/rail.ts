@@ -35,9 +35,9 @@ export async function openRail(stage: Stage, voting = {}) {
   /** Passes one proposal that removes members. It has done its work if they are gone, also of their own accord. */
   async function remove(accounts: Hex[]) {
     const calls = accounts.map(account => membership.call('remove', account, hash('They moved away')))
-    // The SDK would split several removals, so the member calls the governor itself.
+    // The SDK would split several removals, so the member calls the governor itself. Like the SDK, it lets nobody else take its text.
     const lists = [calls.map(({ to }) => to), calls.map(() => 0), calls.map(({ data }) => data)]
-    await governor.write(voters[0], 'propose', ...lists, `Remove ${accounts}`)
+    await governor.write(voters[0], 'propose', ...lists, `Remove ${accounts}\n#proposer=${voters[0]}`)
     const { proposalId } = governor.events('ProposalCreated').at(-1)
     stage.aim(await pass({ proposalId }), async () => {
       const stay = await Promise.all(accounts.map(account => membership.read('isMember', account)))
