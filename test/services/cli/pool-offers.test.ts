@@ -401,6 +401,7 @@ describe('pools with fixed offers', () => {
       'drought share': '20',
       'not counted': '400',
       'climate premiums': '10',
+      held: '550',
       'mixed held': '550',
     })
     expect(report.tables.premiums.map(row => [row.amount, row['climate risk']])).to.deep.equal([
@@ -408,7 +409,7 @@ describe('pools with fixed offers', () => {
       ['40', null],
     ])
     expect(text).to.match(/not counted as climate risks\n.*measured by canal: up to 400 nxUSD/)
-    expect(await world.read('report', 'verify', folder)).to.include('all 6 figures follow from the chain')
+    expect(await world.read('report', 'verify', folder)).to.include('all 7 figures follow from the chain')
 
     const request = { audience: 'climate', period: report.period, pools: [poolId], pages: null, version: 1 } as const
     const stored = await makeReport({ client: world.rpc.client, manifest: world.manifest }, request)

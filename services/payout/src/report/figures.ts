@@ -248,7 +248,8 @@ const figures: Record<Audience, (tables: Tables, version: ReportVersion) => Figu
       ...money('not counted', 'Insured, and not counted as a climate risk', 'covers', sums(others)),
       ...money('climate payouts', 'Payouts after climate events', 'payouts', sums(climate.payouts)),
       ...money('climate premiums', 'Premiums against climate risks', 'premiums', sums(climate.premiums, earned)),
-      ...(isSorted ? heldByRisk(tables) : held(tables)),
+      ...held(tables),
+      ...(isSorted ? heldByRisk(tables) : []),
     ]
   },
 }

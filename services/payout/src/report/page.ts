@@ -41,7 +41,7 @@ const tableTitles: Record<SheetName, string> = {
 /** On paper, whoever reads it finds the standard's own words for each part. */
 const notes: Partial<Record<Audience, string>> = {
   climate:
-    'For the disclosures of IFRS S2 on climate-related physical risks (paragraph 29c: amounts and shares) and on capital deployed towards them (29e: what is in their pools at the end of the period).',
+    'For the disclosures of IFRS S2 on climate-related physical risks (paragraph 29c: amounts and shares) and on capital deployed towards them (29e: what is in pools that have sold only covers of climate risks).',
 }
 
 const OWN_STYLE = 'th,td{overflow-wrap:normal}tbody th{width:26rem}'
