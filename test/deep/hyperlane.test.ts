@@ -3,7 +3,7 @@ import { evidenceMirrorAbi } from '@nexus/chain/abi/EvidenceMirror'
 import { evidenceOutboxAbi } from '@nexus/chain/abi/EvidenceOutbox'
 import { feedAggregatorAbi } from '@nexus/chain/abi/FeedAggregator'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
-import { quoteBridge, refusesOrigin, type Simulate } from '@nexus/evidence/mirror/bridge'
+import { isSecurityModule, quoteBridge, refusesOrigin, type Simulate } from '@nexus/evidence/mirror/bridge'
 import { DAY } from '@nexus/kit/time'
 import { ensureDeployed, ensureSingletonFactory, mined, ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import { tryMulticall } from '@nexus/runtime/rpc/multicall'
@@ -220,6 +220,8 @@ describe("an outbox and a mirror on Hyperlane's mailboxes (deep)", function () {
     expect(await refuses({})).to.equal(false)
     expect(await refuses({ securityModule })).to.equal(false)
     expect(await refuses({ securityModule, homeDomain: homeDomain + 1 })).to.equal(true)
+    expect(await isSecurityModule(simulateOn(away), securityModule)).to.equal(true)
+    expect(await isSecurityModule(simulateOn(away), mailbox)).to.equal(false)
   })
 
   it("asks the route's own security module in place of the mailbox's default", async () => {
